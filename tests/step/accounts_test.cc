@@ -160,7 +160,7 @@ TEST(Accounts, ARefusedAppendHasAllItsParts) {
   std::string markers;
   for (const Marker& marker : markers_of(node.log))
     markers += marker.name + std::to_string(marker.index.value) + " ";
-  EXPECT_EQ(markers, "snapshot2 applied3 committed3 stabled5 last5 ");
+  EXPECT_EQ(markers, "first3 applied3 commit3 stabled5 last5 ");
 }
 
 TEST(Accounts, TheTopicsBeyondFigure2HaveTheirRules) {

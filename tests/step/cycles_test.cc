@@ -71,6 +71,25 @@ TEST(Cycles, ALeaderSendsBeforeItSaves) {
   EXPECT_TRUE(cycle.stages[1].tinykv.english().starts_with("In TinyKV"));
 }
 
+TEST(Cycles, ALeaderSaysWhyAFollowerGetsNoEntry) {
+  const auto why_with = [](const std::string& lines) {
+    const Account account = account_after("nodes 3\nnetwork perfect\n" + lines);
+    return cycle_in(account).stages[1].why.english();
+  };
+  EXPECT_EQ(why_with("set sync-latency 3\ncampaign n1\nuntil leader n1\nput x 1 via n1\n"
+                     "until last n1 = 2"),
+            "No entry goes to n2 and n3 yet: in probe, the leader first waits for a reply.");
+  const std::string crash =
+      "campaign n1\nuntil leader n1 and converged\ncrash n3\nput x 1\ntick 3\n";
+  EXPECT_TRUE(
+      why_with("set max-inflight 1\n" + crash + "put y 1 via n1\nuntil last n1 = 3")
+          .starts_with("No entry goes to n3 yet: too many appends are unanswered. A leader"));
+  EXPECT_TRUE(
+      why_with("set max-inflight 1\n" + crash +
+               "put y 1\ntick 3\ncompact n1 to 3\ntick 3\nput z 1 via n1\nuntil last n1 = 5")
+          .starts_with("No entry goes to n3 yet: a snapshot has to come first."));
+}
+
 TEST(Cycles, ACommitWritesNothingAndItsApplyLeadsBack) {
   const Account commits = account_after(std::string(kSlowWrite) + "until commit n1 = 2");
   EXPECT_EQ(cycle_text(cycle_in(commits)),

@@ -5,6 +5,7 @@
 #include <array>
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -78,6 +79,15 @@ struct Change {
   bool minor = false;  // a timer or a count of syncs, which most events change
 };
 
+// A change as people read it.
+struct ShownChange {
+  words::Phrase name, before, after;
+  std::string value{};      // its name in JSON
+  std::uint64_t entry = 0;  // the index, if it is an entry that has changed
+  bool operator==(const ShownChange&) const = default;
+};
+// JSON has the last compacted index, "snapshot". People get the first index instead.
+ShownChange on_screen(Change change);
 // "commit 2 → 3"
 words::Phrase change_words(const Change& change);
 
@@ -119,6 +129,9 @@ struct TakenReady {
   // The rest may happen in later events.
   std::optional<StoreWrite> save = {}, apply = {};
   std::optional<Change> new_stabled = {}, new_applied = {};  // an own core reports no `stabled`
+  // The followers that get none of a leader's new entries, by what they wait for.
+  enum class Pause : std::uint8_t { kProbe, kSnapshot, kInflight };
+  std::map<Pause, std::vector<raft::NodeId>> paused = {};
 
   // Returns its parts that have a time.
   std::array<When*, 5> parts() { return {&durable, &reported, &applied, &sent, &sent_after_sync}; }
@@ -135,10 +148,10 @@ struct LogState {
 };
 
 struct Marker {      // NOLINT(*-member-init): always built with all its fields
-  const char* name;  // as in TinyKV's RaftLog
+  const char* name;  // as in the table
   raft::Index index;
 };
-// Returns the markers that are known, from snapshot to last.
+// Returns the markers that are known, from first to last.
 std::vector<Marker> markers_of(const LogState& log);
 
 // A message that the event makes. It may leave later, when a write is durable.

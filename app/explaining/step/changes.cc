@@ -2,19 +2,21 @@
 #include <algorithm>
 
 #include "app/explaining/step/parts.h"
+#include "app/simulation/analysis/node_change.h"
+#include "app/simulation/scenario/names.h"
+#include "app/support/words/tr.h"
 
 namespace step {
 namespace {
 
+using analysis::stabled_of;
+using words::tr_later;
+
+constexpr std::string_view kReplacedEntry = "term of entry ";
 constexpr std::string_view kStateNames[] = {"role", "term", "vote", "commit"};
 
 Value nodes_value(const std::vector<raft::NodeId>& nodes) {
   return nodes.empty() ? Value{} : Value::as_is(words::names(nodes));
-}
-
-const char* progress_word(raft::ProgressState state) {
-  if (state == raft::ProgressState::kProbe) return "probe";
-  return state == raft::ProgressState::kReplicate ? "replicate" : "snapshot";
 }
 
 void compare(const std::vector<Field>& before, const std::vector<Field>& after, bool minor,
@@ -42,7 +44,7 @@ void compare_entries(const sim::NodeView& before, const sim::NodeView& after,
        at = raft::previous_index(at))
     replaced = at;
   if (!replaced) return;
-  changes.push_back({"term of entry " + std::to_string(replaced->value),
+  changes.push_back({std::string(kReplacedEntry) + std::to_string(replaced->value),
                      term_value(before, *replaced), term_value(after, *replaced)});
 }
 
@@ -61,11 +63,6 @@ void compare_keys(const kv::Rows& before, const kv::Rows& after, std::vector<Cha
     if (after.find(key) == after.end())
       changes.push_back({"key " + key, Value::as_is(row.value), {}});
   }
-}
-
-// A node whose disk is lost still has its old `durable`.
-raft::Index stabled_of(const sim::NodeView& node) {
-  return node.unknown.last ? node.durable : std::min(node.durable, node.last);
 }
 
 LogState log_of(const sim::NodeView& node) {
@@ -114,25 +111,27 @@ NodeValues values_of(const sim::NodeView& node) {
   add("applied", Value::of(node.applied), unknown.applied);
   add("snapshot", Value::of(node.snapshot_index));
   if (node.role == sim::RoleName::kCandidate || node.role == sim::RoleName::kPreCandidate) {
-    add("votes", nodes_value(node.votes.granted));
-    add("refusals", nodes_value(node.votes.rejected));
+    add(tr_later("votes"), nodes_value(node.votes.granted));
+    add(tr_later("refusals"), nodes_value(node.votes.rejected));
   }
-  add("transferee", Value::of(node.transferee));
-  add("voters", nodes_value(node.config.voters));
-  add("outgoing", nodes_value(node.config.outgoing));
-  add("learners", nodes_value(node.config.learners));
-  add("chunks", Value::of(node.staged_chunks));
+  add(tr_later("transferee"), Value::of(node.transferee));
+  add(tr_later("voters"), nodes_value(node.config.voters));
+  add(tr_later("outgoing"), nodes_value(node.config.outgoing));
+  add(tr_later("learners"), nodes_value(node.config.learners));
+  add(tr_later("chunks"), Value::of(node.staged_chunks));
   for (const sim::ProgressView& peer : node.progress) {
     const std::string name = words::names({peer.node});
     add("match " + name, Value::of(peer.progress.match), unknown.match);
     add("next " + name, Value::of(peer.progress.next), unknown.match);
-    add("progress " + name, Value::as_is(progress_word(peer.progress.state)), unknown.match);
+    add("progress " + name,
+        Value::word(scenario::word_for(scenario::kProgressWords, peer.progress.state)),
+        unknown.match);
   }
   if (node.timer) {
     values.minor.push_back({"timer", Value::of(node.timer->elapsed)});
     values.minor.push_back({"timeout", Value::of(node.timer->limit)});
   }
-  values.minor.push_back({"syncs", Value::of(node.pending_epochs)});
+  values.minor.push_back({tr_later("syncs"), Value::of(node.pending_epochs)});
   return values;
 }
 
@@ -153,11 +152,28 @@ std::vector<Change> changes_between(const sim::NodeView* before, const sim::Node
   return changes;
 }
 
+ShownChange on_screen(Change change) {
+  using words::Phrase;
+  const std::string& value = change.name;
+  Phrase name = Phrase::of_key(value);
+  if (value == "snapshot") {
+    name = words::phrase("first");
+    ++change.before.number;
+    ++change.after.number;
+  } else if (value.starts_with(kReplacedEntry)) {
+    name = words::phrase("term of entry {1}", value.substr(kReplacedEntry.size()));
+  } else if (const std::size_t space = value.find(' '); space != std::string::npos) {
+    name =
+        words::phrase("{1} {2}", Phrase::of_key(value.substr(0, space)), value.substr(space + 1));
+  }
+  return {name, change.before.shown(), change.after.shown(), value};
+}
+
 std::vector<Marker> markers_of(const LogState& log) {
   const std::pair<const char*, std::optional<raft::Index>> all[] = {
-      {"snapshot", log.tells_snapshot ? std::optional(log.snapshot) : std::nullopt},
+      {"first", log.tells_snapshot ? std::optional(raft::next_index(log.snapshot)) : std::nullopt},
       {"applied", log.applied},
-      {"committed", log.committed},
+      {"commit", log.committed},
       {"stabled", log.stabled},
       {"last", log.last}};
   std::vector<Marker> known;

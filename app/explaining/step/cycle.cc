@@ -42,6 +42,15 @@ Phrase time_words(const Phrase& what, const When& when) {
   return {};
 }
 
+Phrase pause_words(TakenReady::Pause pause, const Phrase& followers) {
+  if (pause == TakenReady::Pause::kSnapshot)
+    return phrase("No entry goes to {1} yet: a snapshot has to come first.", followers);
+  if (pause == TakenReady::Pause::kProbe)
+    return phrase("No entry goes to {1} yet: in probe, the leader first waits for a reply.",
+                  followers);
+  return phrase("No entry goes to {1} yet: too many appends are unanswered.", followers);
+}
+
 // Fills in the stages of one Ready, as they stand after the event `now`.
 class StageWords {
  public:
@@ -54,6 +63,10 @@ class StageWords {
     auto& [saving, sending, applying, advancing] = out.stages;
     save(saving);
     send(sending);
+    for (const auto& [pause, followers] : taken_.paused) {
+      const Phrase why = pause_words(pause, words::named_nodes(followers));
+      sending.why = sending.why.empty() ? why : phrase("{1} {2}", why, sending.why);
+    }
     apply(applying);
     advance(advancing);
     for (const Outgoing& message : outgoing) {

@@ -122,6 +122,8 @@ class Recorder final : public sim::Watchers, public sim::FactSink {
       std::vector<std::string> sql = {};
     };
     std::optional<Writing> writing;
+    // What would keep an entry from each follower, at the leader's latest append.
+    std::map<raft::NodeId, TakenReady::Pause> pauses;
     raft::Index stabled;  // before the core's latest report of a write
   };
 

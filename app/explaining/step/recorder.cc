@@ -22,6 +22,13 @@ bool sends_one_of(const sim::Fact& fact, const std::vector<raft::Message>& messa
          });
 }
 
+TakenReady::Pause pause_of(const raft::Raft& leader, const raft::Progress& follower) {
+  using enum TakenReady::Pause;
+  if (follower.state == raft::ProgressState::kSnapshot) return kSnapshot;
+  if (follower.next < leader.log().first_index()) return kSnapshot;
+  return follower.state == raft::ProgressState::kProbe ? kProbe : kInflight;
+}
+
 }  // namespace
 
 Recorder::Recorder(sim::Cluster& cluster, std::uint64_t end) : cluster_(cluster), end_(end) {
@@ -113,6 +120,11 @@ void Recorder::complete(NodeAccount& node, const raft::Message* input) const {
 
 void Recorder::Node::checked(const raft::RuleCheck& check) {
   if (!recorder.closed_) rules.add(check);
+  if (check.rule == raft::Rule::kAppendsOwn) {
+    for (const auto& [peer, progress] : check.core.progress()) {
+      if (peer != id) pauses[peer] = pause_of(check.core, progress);
+    }
+  }
   // The core checks the first of these rules just before it moves `stabled`.
   if (check.rule == raft::Rule::kWriteOfOlderTerm) stabled = check.core.log().durable();
   if (check.rule != raft::Rule::kStable) return;
@@ -159,6 +171,14 @@ void Recorder::Node::took(const raft::Ready& ready, std::uint64_t round) {
                      open_if(!ready.messages_after_sync.empty()),
                      recorder.cluster_.disk(id).faults().lie,
                      open_if(ready.must_sync || ready.snapshot)});
+  if (ready.soft_state && ready.soft_state->role != raft::Role::kLeader) pauses.clear();
+  for (const auto* messages : {&ready.messages, &ready.messages_after_sync}) {
+    for (const raft::Message& message : *messages) {
+      if (!message.entries.empty()) pauses.erase(message.to);
+    }
+  }
+  for (const auto& [peer, pause] : std::exchange(pauses, {}))
+    readies.back().paused[pause].push_back(peer);
 }
 
 void Recorder::Node::finished(std::uint64_t round) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <deque>
 #include <map>
+#include <span>
 #include <utility>
 
 #include "app/explaining/explain/moments.h"
@@ -13,6 +14,7 @@
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/analysis/nodes.h"
 #include "app/simulation/scenario/names.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/characters/shortened.h"
 #include "app/support/words/tr.h"
 
@@ -36,7 +38,7 @@ std::vector<TickValue> details_of(const sim::NodeView& node, bool is_built_in) {
       add(tr_later("next"), Value::of(known.progress.next), known.node);
     const std::string_view state =
         scenario::word_for(scenario::kProgressWords, known.progress.state);
-    if (is_built_in) add(tr_later("progress"), Value::as_is(std::string(state)), known.node);
+    if (is_built_in) add(tr_later("progress"), Value::word(state), known.node);
   }
   if (!is_built_in) return all;
   add(tr_later("votes granted"), Value::of(std::uint64_t{node.votes.granted.size()}));
@@ -276,6 +278,31 @@ Status check_tick_size(const sim::Position& from, const sim::Position& to,
 }
 
 }  // namespace
+
+std::vector<ShownChange> shown_changes(const TickAccount& tick, const analysis::NodeChange& node,
+                                       std::size_t most) {
+  std::vector<ShownChange> all;
+  for (const TickValue& changed : changed_values(tick, node)) {
+    const TickValue value = on_screen(changed);
+    all.push_back(
+        {name_words(value), side_words(value.before), side_words(value.after), changed.name});
+  }
+  const auto entry_words = [](const raft::EntryPtr& entry) {
+    if (entry == nullptr) return phrase("none");
+    return Phrase::as_is(std::to_string(entry->index.value) + ":" + words::term_text(entry->term) +
+                         " " + words::entry_label(*entry));
+  };
+  for (const auto& entry : std::span(node.entries).first(std::min(most, node.entries.size())))
+    all.push_back({phrase("entry {1}", entry.index), entry_words(entry.before),
+                   entry_words(entry.after), "", entry.index});
+  const auto value_words = [](const std::optional<std::string>& value) {
+    return value ? Phrase::as_is(value->empty() ? "\"\"" : *value) : phrase("absent");
+  };
+  for (const auto& key : std::span(node.keys).first(std::min(most, node.keys.size())))
+    all.push_back({phrase("{1} {2}", phrase("key"), key.key), value_words(key.before),
+                   value_words(key.after), "key " + key.key});
+  return all;
+}
 
 sim::Instant start_of_tick(sim::Instant end) {
   return {end.millis - std::min(end.millis, sim::ticks(1).millis)};

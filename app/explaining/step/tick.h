@@ -76,6 +76,9 @@ Result<TickAccount> latest_tick(explain::TraceRun& trace, const TickOptions& opt
 
 // Returns the node's aspects that differ, and then its details.
 std::vector<TickValue> changed_values(const TickAccount& tick, const analysis::NodeChange& node);
+// Returns those, and then at most so many of its entries and of its keys.
+std::vector<ShownChange> shown_changes(const TickAccount& tick, const analysis::NodeChange& node,
+                                       std::size_t most);
 // Returns the value as the screen has it: with "stabled" for "stored", and "first" for "snapshot".
 TickValue on_screen(TickValue value);
 // Such as "commit", or "n3's next".

@@ -1,6 +1,7 @@
 // Finds the teller's deeds for the way in which a node changes in one event.
 #include <algorithm>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "app/explaining/step/tick_parts.h"
@@ -214,10 +215,13 @@ Deed deed_of(const SentEntries& sent) {
 
 Deed deed_of(const TickValue& detail) {
   const Phrase name = name_words(detail), now = side_words(detail.after);
-  return {decisions::Weight::kNothing,
-          {phrase("sets {1} to {2}", name, now), phrase("set {1} to {2}", name, now)},
-          {},
-          detail.node};
+  const bool rises = detail.before && detail.after && detail.after->number > detail.before->number;
+  words::Deed said{phrase("sets {1} to {2}", name, now), phrase("set {1} to {2}", name, now)};
+  if (rises && std::string_view(detail.name) == "snapshot chunks")
+    said = {phrase("receives a snapshot's chunk"), phrase("receive a snapshot's chunk")};
+  if (rises && std::string_view(detail.name) == "making a snapshot")
+    said = {phrase("begins to make a snapshot"), phrase("begin to make a snapshot")};
+  return {decisions::Weight::kNothing, std::move(said), {}, detail.node};
 }
 
 std::optional<Deed> deed_beside_aspects(const sim::Fact& fact) {

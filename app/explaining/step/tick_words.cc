@@ -145,7 +145,7 @@ void remark_on_quiet_nodes(TickAccount& tick, const std::vector<Deed>& deeds,
     for (const char* name : unreported) {
       if (std::find(names.begin(), names.end(), name) != names.end()) continue;
       names.emplace_back(name);
-      missing = words::with_item(missing, name_words(on_screen({.name = name})));
+      missing = words::with_item(missing, name_words(on_screen(TickValue{.name = name})));
     }
     // A follower's row shows the leader's progress of it.
     const auto is_shown_here = [&node](const TickValue& one) {

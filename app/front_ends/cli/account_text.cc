@@ -3,7 +3,6 @@
 
 #include "app/explaining/explain/violation_lines.h"
 #include "app/explaining/step/cycle.h"
-#include "app/explaining/step/value_names.h"
 #include "app/front_ends/cli/account_output.h"
 #include "app/front_ends/cli/output.h"
 #include "app/simulation/teller/labels.h"
@@ -91,7 +90,7 @@ void print_log_state(const std::string& name, const step::LogState& log) {
   constexpr std::size_t kListed = 12;
   std::string markers, entries;
   for (const step::Marker& marker : step::markers_of(log))
-    markers += "  " + step::shown_name(marker.name) + " " + std::to_string(marker.index.value);
+    markers += "  " + std::string(marker.name) + " " + std::to_string(marker.index.value);
   for (std::size_t i = log.entries.size() - std::min(log.entries.size(), kListed);
        i < log.entries.size(); ++i) {
     const raft::Entry& entry = *log.entries[i];
@@ -130,8 +129,9 @@ void print_node_account(const step::Account& account, const step::NodeAccount& n
   print_checked_rules("what " + name + " checks", node.rules);
   if (!node.changes.empty()) print_line("\nwhat changed on " + name);
   for (const step::Change& change : node.changes) {
-    print_one_line("  " + step::shown_name(change.name) + ": " + change.before.shown().english() +
-                   " -> " + change.after.shown().english());
+    const step::ShownChange shown = step::on_screen(change);
+    print_one_line("  " + shown.name.english() + ": " + shown.before.english() + " -> " +
+                   shown.after.english());
   }
   print_state_after(name, node);
   print_output_of(name, node);

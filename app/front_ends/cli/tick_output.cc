@@ -1,6 +1,7 @@
 #include "app/front_ends/cli/tick_output.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
@@ -23,33 +24,15 @@ std::vector<std::string> stop_names_in(const step::HitFinder& finder, std::uint6
   return names;
 }
 
-std::string changed_entry_text(const raft::EntryPtr& entry) {
-  if (entry == nullptr) return "none";
-  return std::to_string(entry->index.value) + ":" + words::term_text(entry->term) + " " +
-         words::entry_label(*entry);
-}
-
 void print_node_change(const step::TickAccount& tick, const analysis::NodeChange& node) {
-  const std::vector<step::TickValue> values = step::changed_values(tick, node);
-  if (values.empty() && !node.any()) return;
-  const auto print_row = [](const std::string& name, const std::string& before,
-                            const std::string& after) {
+  const std::vector<step::ShownChange> changes = step::shown_changes(tick, node, SIZE_MAX);
+  const auto text = [](const words::Phrase& words) {
     constexpr std::size_t kLongest = 80;
-    print_one_line("  " + characters::shortened(name, kLongest) + ": " +
-                   characters::shortened(before, kLongest) + " -> " +
-                   characters::shortened(after, kLongest));
+    return characters::shortened(words.english(), kLongest);
   };
-  print_line("\nwhat changed on " + words::names({node.node}));
-  for (const step::TickValue& changed : values) {
-    const step::TickValue value = step::on_screen(changed);
-    print_row(step::name_words(value).english(), step::side_words(value.before).english(),
-              step::side_words(value.after).english());
-  }
-  for (const analysis::EntryChange& entry : node.entries)
-    print_row("entry " + std::to_string(entry.index), changed_entry_text(entry.before),
-              changed_entry_text(entry.after));
-  for (const analysis::KeyChange& key : node.keys)
-    print_row("key " + key.key, key.before.value_or("absent"), key.after.value_or("absent"));
+  if (!changes.empty()) print_line("\nwhat changed on " + words::names({node.node}));
+  for (const step::ShownChange& one : changes)
+    print_one_line("  " + text(one.name) + ": " + text(one.before) + " -> " + text(one.after));
 }
 
 // Prints the events that matter, or else those of the others that are commands or hit a stop.

@@ -2,7 +2,6 @@
 
 #include <vector>
 
-#include "app/explaining/step/value_names.h"
 #include "app/front_ends/pages/html.h"
 #include "app/presenting/way_in.h"
 #include "app/simulation/session/link.h"
@@ -50,9 +49,10 @@ std::string changes_html(const step::NodeAccount& node) {
   std::size_t count = 0;
   for (const step::Change& change : node.changes) {
     if (change.minor || ++count > kMostChanges) continue;
-    items += text_in("li", "",
-                     tr("{1}: {2}", step::shown_name(change.name),
-                        change.before.shown().text() + " → " + change.after.shown().text()));
+    const step::ShownChange shown = step::on_screen(change);
+    items += text_in(
+        "li", "",
+        tr("{1}: {2}", shown.name.text(), shown.before.text() + " → " + shown.after.text()));
   }
   if (count > kMostChanges) items += text_in("li", "", tr("and {1} more", count - kMostChanges));
   if (count == 0) return "";

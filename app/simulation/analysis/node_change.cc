@@ -60,8 +60,6 @@ NodeCopy copy_of_node(const sim::NodeView& node, raft::Index from, bool with_sto
   };
   // Only a trace has no disks. It has no stores either, and need not report compactions.
   const bool is_traced = unknown.disk;
-  // A node whose disk is lost still has its old `durable`.
-  const raft::Index stored = unknown.last ? node.durable : std::min(node.durable, node.last);
   NodeCopy copy{node.id};
   copy.aspects.values = {
       told(static_cast<std::uint64_t>(node.state), false),
@@ -70,7 +68,7 @@ NodeCopy copy_of_node(const sim::NodeView& node, raft::Index from, bool with_sto
       told(node.vote.value, unknown.vote),
       told(node.snapshot_index.value, is_traced && node.snapshot_index.value == 0),
       told(node.last.value, unknown.last),
-      told(stored.value, unknown.durable),
+      told(stabled_of(node).value, unknown.durable),
       told(node.commit.value, unknown.commit),
       told(node.applied.value, unknown.applied)};
   copy.first = std::max(node.first, from).value;

@@ -1,6 +1,7 @@
 // How a node differs between two moments: in its role, term, vote, indexes, log and store.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
@@ -40,6 +41,11 @@ struct Aspects {
     return (*this)[aspect] == static_cast<std::uint64_t>(name);
   }
 };
+
+// Returns the last entry on the node's disk. A node whose disk is lost keeps its old figure.
+inline raft::Index stabled_of(const sim::NodeView& node) {
+  return node.unknown.last ? node.durable : std::min(node.durable, node.last);
+}
 
 // A node at one moment. Unlike its view, it stays valid when the run goes on.
 struct NodeCopy {

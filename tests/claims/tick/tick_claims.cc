@@ -265,6 +265,16 @@ void add_index_deeds(TickBook& book) {
     const FlatNode &was = m.seen.before.at(m.node), &now = m.seen.after.at(m.node);
     return now.contains(name) && now.at(name) == s.text(2) && was.at(name) != now.at(name);
   });
+  claim_deed(book, "receives a snapshot's chunk", "receive a snapshot's chunk",
+             [](const Said&, const Move& m) {
+               return std::stoul(m.seen.after.at(m.node).at("+snapshot chunks")) >
+                      std::stoul(m.seen.before.at(m.node).at("+snapshot chunks"));
+             });
+  claim_deed(book, "begins to make a snapshot", "begin to make a snapshot",
+             [](const Said&, const Move& m) {
+               return m.seen.before.at(m.node).at("+making a snapshot") == "false" &&
+                      m.seen.after.at(m.node).at("+making a snapshot") == "true";
+             });
   book.states_nothing({"{1}'s {2}"});
   claim_deed(book, "stores {1}", "store {1}", stores_span);
   claim_deed(book, "applies {1}", "apply {1}", applies_span);

@@ -14,7 +14,6 @@ target_sources(ui PRIVATE
   drawings/result_marks.cc
   drawings/snapshot_rows.cc
   drawings/stage_signs.cc
-  drawings/tick_changes.cc
   editor/completion_list.cc
   editor/find_bar.cc
   editor/line_keys.cc

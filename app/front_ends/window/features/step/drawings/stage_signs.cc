@@ -3,6 +3,8 @@
 #include <utility>
 #include <vector>
 
+#include "app/pictures/desk_picture/tape_marks.h"
+
 namespace ui::drawing {
 
 Piece stage_sign(step::Stage::State state) {
@@ -30,6 +32,12 @@ Piece chevron(bool open) {
     const scene::Paint paint = s.pen().stroked(s.t().ink2, 1.4F);
     if (open) return s.list().path({{x - 4, y - 2}, {x, y + 2}, {x + 4, y - 2}}, false, paint);
     s.list().path({{x - 2, y - 4}, {x + 2, y}, {x - 2, y + 4}}, false, paint);
+  });
+}
+
+Piece stop_sign() {
+  return piece::picture({7, 20}, [](Surface& s, const scene::Box& box) {
+    scene::draw_tape_sign(s.pen(), box.x + 4.5F, box.y + box.h / 2, scene::TapeMark::kStop);
   });
 }
 

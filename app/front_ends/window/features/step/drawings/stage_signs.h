@@ -1,4 +1,4 @@
-// The small pictures of the tab Decision.
+// The small pictures of the tabs Decision and Tick.
 #pragma once
 
 #include <string>
@@ -13,6 +13,8 @@ namespace ui::drawing {
 Piece stage_sign(step::Stage::State state);
 // Points right at a closed fold, and down at an open one.
 Piece chevron(bool open);
+// The square that also marks a stop on the tape.
+Piece stop_sign();
 // A word in a frame. The frame is filled if the word is `strong`.
 Piece pill(const scene::Theme& theme, std::string word, bool strong);
 

@@ -38,6 +38,7 @@ void draw_step_findings(PanelContext& c, Column& page);
 
 // --- step_state.cc
 void draw_step_state(const PanelContext& c, Column& page, const step::NodeAccount& node);
+void draw_tick_changes(PanelContext& c, Column& page, const step::TickAccount& tick);
 
 // --- step_source.cc
 // The lines of an own core or a trace.

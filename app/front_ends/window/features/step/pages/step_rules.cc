@@ -91,7 +91,10 @@ void draw_rule_list(PanelContext& c, Column& page, const std::string& prefix, co
   };
   std::vector<std::size_t> others;
   for (std::size_t i = 0; i < rules.size(); ++i) {
-    const bool matters = rules[i].is_decision() || !rules[i].mistakes.empty();
+    // A question that has let the event get to its decision holds half of the reason.
+    const bool leads_there = i + 1 < rules.size() && rules[i + 1].decides &&
+                             rules[i].is_question() && rules[i].answer == true;
+    const bool matters = rules[i].is_decision() || !rules[i].mistakes.empty() || leads_there;
     if (rules[i].decides || (matters && i - others.size() < kMostDecisions)) {
       draw(i);
     } else {

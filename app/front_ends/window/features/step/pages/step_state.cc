@@ -1,13 +1,19 @@
-// The changes of a node that the table in the middle of the window has no column for.
+// What has changed on the nodes: in an event, and in a tick.
 #include <algorithm>
 #include <iterator>
+#include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
-#include "app/explaining/step/value_names.h"
+#include "app/explaining/step/tick.h"
 #include "app/front_ends/window/features/step/pages/step.h"
 #include "app/front_ends/window/features/watch/questions.h"
 #include "app/presenting/for_desk/logs.h"
 #include "app/simulation/analysis/nodes.h"
+#include "app/support/characters/shortened.h"
+#include "app/support/words/lists.h"
+#include "app/support/words/server_names.h"
 
 namespace ui {
 namespace {
@@ -22,8 +28,71 @@ bool is_in_table(const step::Change& change, bool has_progress) {
   return std::find(std::begin(kInTable), std::end(kInTable), word) != std::end(kInTable);
 }
 
+// Shows "commit 2 → 3". With a node, a click asks where the new value comes from.
+Piece change_piece(const PanelContext& c, const Column& page, const std::string& prefix,
+                   raft::NodeId node, const step::ShownChange& change) {
+  constexpr std::size_t kLongest = 24;
+  const Piece shown = named_value(page, change.name.text(),
+                                  characters::shortened(change.before.text(), kLongest) + " → " +
+                                      characters::shortened(change.after.text(), kLongest));
+  if (node == raft::kNoNode) return shown;
+  return askable(c, prefix, shown,
+                 change.entry != 0 ? why::Question{why::Asks::kCell, node, {{change.entry}, {}}}
+                                   : question_of_name(node, change.value));
+}
+
+struct ChangedNode {
+  raft::NodeId node;
+  std::vector<step::ShownChange> changes;
+  std::size_t left_out = 0;
+  std::vector<raft::NodeId> equals{};  // the other nodes with just these changes
+};
+
+std::vector<ChangedNode> changed_nodes(const step::TickAccount& tick) {
+  constexpr std::size_t kMost = 4;
+  const auto beyond = [](const auto& all) { return all.size() > kMost ? all.size() - kMost : 0; };
+  std::vector<ChangedNode> rows;
+  for (const analysis::NodeChange& node : tick.nodes) {
+    ChangedNode row{node.node, step::shown_changes(tick, node, kMost),
+                    beyond(node.entries) + beyond(node.keys)};
+    const auto equal = std::find_if(rows.begin(), rows.end(), [&row](const ChangedNode& other) {
+      return other.left_out + row.left_out == 0 && other.changes == row.changes;
+    });
+    if (equal != rows.end()) {
+      equal->equals.push_back(node.node);
+    } else if (!row.changes.empty()) {
+      rows.push_back(std::move(row));
+    }
+  }
+  return rows;
+}
+
 }  // namespace
 
+void draw_tick_changes(PanelContext& c, Column& page, const step::TickAccount& tick) {
+  // Within the tick, a node may not have its new values yet.
+  const bool asks = c.part<Stepping>().tick_on_stage() != nullptr;
+  for (const ChangedNode& row : changed_nodes(tick)) {
+    Pieces values;
+    for (const step::ShownChange& change : row.changes)
+      values.push_back(change_piece(c, page, "tick.", asks ? row.node : raft::kNoNode, change));
+    if (row.left_out > 0)
+      values.push_back(piece::label(tr("and {1} more", row.left_out), page.type().faint));
+    if (!row.equals.empty())
+      values.push_back(
+          piece::text(tr("likewise {1}", words::node_list(row.equals).text()), page.type().small));
+    const std::string name = words::short_name(row.node);
+    const Piece label = piece::touchable(
+        "tick.row:" + name, piece::label(name, bold(page.type().small)), {}, [&c, node = row.node] {
+          c.state.selected = scene::Target::of_node(node);
+          show_selection(c.state);
+        });
+    page.gap(Gap::kSmall);
+    page.between({label}, [&](Column& right) { right.flow(values, Gap::kNone); });
+  }
+}
+
+// Leaves out what the table shows.
 void draw_step_state(const PanelContext& c, Column& page, const step::NodeAccount& node) {
   constexpr std::size_t kMost = 12;
   Pieces values;
@@ -36,11 +105,8 @@ void draw_step_state(const PanelContext& c, Column& page, const step::NodeAccoun
     // A timer counts only where nothing else has changed. The input names a finished sync.
     const bool is_noise = change.minor != node.changes.front().minor || change.name == "syncs";
     if (is_noise || (has_table && is_in_table(change, has_progress)) || ++count > kMost) continue;
-    const std::string text = short_value(change.before.shown().text()) + " → " +
-                             short_value(change.after.shown().text());
-    values.push_back(askable(c, "step." + change.name + ":",
-                             named_value(page, step::shown_name(change.name), text),
-                             question_of_name(node.node, change.name)));
+    values.push_back(
+        change_piece(c, page, "step." + change.name + ":", node.node, step::on_screen(change)));
   }
   if (values.empty()) return;
   if (count > kMost)

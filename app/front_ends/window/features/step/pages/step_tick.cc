@@ -3,7 +3,7 @@
 #include <string>
 
 #include "app/front_ends/window/common/signs.h"
-#include "app/front_ends/window/features/step/drawings/tick_changes.h"
+#include "app/front_ends/window/features/step/drawings/stage_signs.h"
 #include "app/front_ends/window/features/step/pages/step.h"
 #include "app/front_ends/window/features/step/step_state.h"
 #include "app/front_ends/window/features/watch/drawings/node_grids.h"
@@ -34,7 +34,7 @@ bool draw_tick_row(Column& page, const std::string& name, const step::TickEvent&
   if (event.in_headline) style = bold(style);
   Pieces right;
   if (!stop.words.empty()) right = {drawing::stop_sign(), piece::label(tr("a stop"), type.faint)};
-  right.push_back(drawing::onward_arrow());
+  right.push_back(drawing::chevron(false));
   const Piece time = drawing::link(
       piece::label(sim::screen_text(event.at.at), colored(type.small_code, type.soft.color)));
   const auto draw_words = [&](Column& middle) {
@@ -109,7 +109,7 @@ void draw_step_tick(PanelContext& c, Column& page) {
                              c.sends(GoToPosition{tick->to}));
   }
   page.line({piece::label(tr("This tick"), type.title), piece::fill(), times});
-  drawing::draw_tick_changes(c, page, *tick);
+  draw_tick_changes(c, page, *tick);
   page.gap(Gap::kSmall);
   for (const words::Phrase& remark : tick->remarks)
     page.text(tr("{1}.", remark.capitalised().text()), type.soft);
