@@ -154,8 +154,10 @@ class StepMarks {
     // A sign that has moved away from its entry would point at another one.
     const float x = mark.sign_as_placed();
     const TableHit below = hit_table(c_.table, {x, row_.y});
-    const bool points =
-        std::abs(x - mark.sign) < 1 || (below.column != nullptr && below.column->has(mark.index));
+    const Columns& columns = c_.table.columns;
+    const bool is_beyond = !columns.all.empty() && mark.index > columns.all.back().last;
+    const bool points = std::abs(x - mark.sign) < 1 || (is_beyond && x > mark.sign) ||
+                        (below.column != nullptr && below.column->has(mark.index));
     if (points && (mark.part == TablePart::kMatch || mark.index > 0))
       draw_progress_sign(c_, {x, y_},
                          mark.part == TablePart::kMatch ? LogMark::kMatch : LogMark::kNext,

@@ -30,7 +30,10 @@ void draw_strip_of_steps(PanelContext& c, Surface& s, const scene::Box& row) {
   // Labels are measured in bold, so that they stay in place while the user steps.
   scene::Style style{.size = 12.5F, .weight = 600};
   std::vector<float> widths(steps.size(), 0);
-  float free = row.w + kLeastGap - static_cast<float>(count) * (kSign + kLeastGap);
+  // Dots stand for the steps that have no room.
+  constexpr float kDots = 18;
+  const float before = first > 0 ? kDots : 0, after = first + count < steps.size() ? kDots : 0;
+  float free = row.w - before - after + kLeastGap - static_cast<float>(count) * (kSign + kLeastGap);
   for (std::size_t far = 0; far < 2 * count; ++far) {
     const std::size_t i = far % 2 == 0 ? centre - far / 2 : centre + far / 2 + 1;
     if (i < first || i >= first + count) continue;
@@ -41,7 +44,9 @@ void draw_strip_of_steps(PanelContext& c, Surface& s, const scene::Box& row) {
   }
   const float gap = std::min(kWidestGap, kLeastGap + std::floor(free / static_cast<float>(count)));
   const float cy = row.y + row.h / 2;
-  float x = row.x;
+  const scene::Style dots{.size = 12.5F, .color = s.t().ink2};
+  if (before > 0) s.list().text(row.x, cy + 4.5F, "…", dots);
+  float x = row.x + before;
   for (std::size_t i = first; i < first + count; x += kSign + widths[i++] + gap) {
     const std::string name = "follow.step:" + std::to_string(i + 1);
     const Touch touch = s.touch(name, {x - 2, row.y, kSign + widths[i] + 4, row.h});
@@ -59,6 +64,7 @@ void draw_strip_of_steps(PanelContext& c, Surface& s, const scene::Box& row) {
       s.list().text_within(x + kSign + kBeside, cy + 4.5F, steps[i].label.text(),
                            widths[i] - kBeside, style);
   }
+  if (after > 0) s.list().text(x - gap + kBeside, cy + 4.5F, "…", dots);
 }
 
 std::string place_on_way(const PanelContext& c, const Following& following) {

@@ -122,6 +122,9 @@ bool offer_question(const PanelContext& c, const Touch& touch, const ValueQuesti
   } else {
     tip.question = why::title(*question).text();
   }
+  // The tooltip would cover the answer.
+  if (const Asking::Open* open = c.part<Asking>().open(); open && open->question == *question)
+    tip = {};
   if (touch.hovered) c.part<Asking>().point_at(*question);
   if (touch.clicked) c.out.emplace_back(*question);
   return true;

@@ -77,7 +77,10 @@ void draw_step_side(PanelContext& c) {
 }
 
 bool draw_script_fold(PanelContext& c, const ScriptFold& fold, scene::Box& rest) {
-  const float head = c.layout.tabbed ? 28 : 36, middle = head / 2;
+  // A narrow pane has no room for the summary beside the title.
+  constexpr float kBesideFrom = 260, kSecondLine = 16;
+  const float drop = rest.w < kBesideFrom && !c.layout.tabbed ? kSecondLine : 0;
+  const float head = c.layout.tabbed ? 28 : drop > 0 ? 44 : 36, middle = (head - drop) / 2;
   if (fold.open && fold.draw != nullptr)
     draw_fold_body(c, fold, rest, std::max(1.0F, (rest.h - head) * 0.55F));
   Pane s(c.gui, ("###fold_" + fold.name).c_str(), cut_bottom(rest, head), c.gui.theme->panel);
@@ -86,16 +89,14 @@ bool draw_script_fold(PanelContext& c, const ScriptFold& fold, scene::Box& rest)
   drawing::draw_top_border(s);
   draw_bar_arrow(s, {17, middle}, fold.open ? BarArrow::kDown : BarArrow::kRight);
   const float left = s.list().text(28, middle + 5, fold.title, {.color = s.t().ink, .weight = 600});
-  const scene::Style style{
-      .size = 13, .color = fold.alarms ? s.t().danger : s.t().ink2, .anchor = scene::Anchor::kEnd};
-  const float right = s.w() - kFoldMargin;
-  const std::string summary =
-      scene::shortened(*c.gui.fonts, fold.summary, right - left - 30, style);
+  const scene::Style style{.size = 13, .color = fold.alarms ? s.t().danger : s.t().ink2};
+  const float right = s.w() - kFoldMargin, least = drop > 0 ? 28 : left + 30;
+  const std::string summary = scene::shortened(*c.gui.fonts, fold.summary, right - least, style);
   if (summary != fold.summary) s.tip("script." + fold.name, touch, {fold.summary});
-  s.list().text(right, middle + 5, summary, style);
+  const float x = drop > 0 ? least : right - s.list().width(summary, style);
+  s.list().text(x, middle + drop + 5, summary, style);
   if (fold.has_stop_sign)
-    scene::draw_tape_sign(s.pen(), right - s.list().width(summary, style) - 12, middle,
-                          scene::TapeMark::kStop);
+    scene::draw_tape_sign(s.pen(), x - 12, middle + drop, scene::TapeMark::kStop);
   return touch.clicked;
 }
 

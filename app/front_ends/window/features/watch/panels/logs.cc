@@ -217,8 +217,8 @@ void touch_store(PanelContext& c, Surface& s, const Touch& touch, const picture:
   const bool has_key = node != nullptr && hit.key != nullptr, asks = has_key && can_ask(c);
   Tip tip = tip_of_store(c.view, node, hit.key, asks);
   if (has_key) {
-    offer_question(c, touch, why::Question{why::Asks::kValue, node->id, {}, 0, hit.key->key}, tip);
     offer_expectation(c, touch, node->id, script::value_predicate(*node, hit.key->key), tip);
+    offer_question(c, touch, why::Question{why::Asks::kValue, node->id, {}, 0, hit.key->key}, tip);
   }
   s.tip("logs.store", touch, tip);
   if (touch.clicked && node != nullptr && !asks) open_table(c.state, node->id, "kv");

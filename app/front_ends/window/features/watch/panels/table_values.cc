@@ -53,14 +53,14 @@ void touch_field(PanelContext& c, Surface& s, const Touch& touch, const sim::Nod
     if (field > picture::Field::kFirst) tip.more = indexes_words(*node);
     if (field == picture::Field::kStabled && node->disk_lies)
       tip.more = tr("Its disk lies, so it may lack what it has confirmed");
-    offer_question(c, touch,
-                   meaning.field ? question_of_field(*node, *meaning.field)
-                                 : why::Question{why::Asks::kRole, node->id},
-                   tip);
     offer_expectation(c, touch, node->id,
                       meaning.field ? script::field_predicate(*node, *meaning.field)
                                     : script::role_predicate(*node),
                       tip);
+    offer_question(c, touch,
+                   meaning.field ? question_of_field(*node, *meaning.field)
+                                 : why::Question{why::Asks::kRole, node->id},
+                   tip);
   }
   s.tip("logs.value:" + std::to_string(static_cast<int>(field)), touch, tip);
 }
