@@ -226,5 +226,68 @@ TEST(Console, ASlashBeforeACommandIsIgnored) {
   EXPECT_EQ(h.view().requests.size(), 2U);
 }
 
+TEST(Following, TwoEntriesWithOneIndexAndTermHaveAWayEach) {
+  Harness h(started(), 1280, 720);
+  ASSERT_TRUE(h.app().open_file(in_source_tree("assets/own-raft.jsonl")));
+  h.app().perform(action::kStepMode);
+  h.app().commands().run({"follow 3"});
+  h.settle();
+  EXPECT_EQ(labels_of_way(h), (Labels{"n1 appends", "n3 appends"}));
+  event_after(h, key::kEscape);
+  jump_to(h, session::AtEvent{68});
+  ASSERT_TRUE(h.click("follow"));
+  h.settle();
+  EXPECT_EQ(labels_of_way(h), Labels{"n2 appends"});
+}
+
+TEST(Following, DotsStandForTheStepsWithoutRoom) {
+  const auto dots_at = [](float width) {
+    Harness h(started(), width, 720);
+    step_text(h, one_write(), session::AtEvent{150});
+    h.app().perform(action::kFollow);
+    h.settle();
+    EXPECT_NE(h.has("follow.step:7"), h.draws("…")) << width;
+    return h.draws("…");
+  };
+  EXPECT_TRUE(dots_at(380));
+  EXPECT_FALSE(dots_at(1280));
+}
+
+TEST(StepByDecision, AWaitOrALossThatEachTickRepeatsIsOneStop) {
+  for (const std::string fault :
+       {"change -n1\nuntil leader any and not leader n1\ntick 4\n", "crash n3\n"}) {
+    Harness h(started(), 1280, 720);
+    step_text(h,
+              "nodes 3\ncampaign n1\nuntil leader n1 and converged\n" + fault +
+                  "bookmark \"here\"\ntick 60\nput x 1\n",
+              session::AtBookmark{"here"});
+    const std::uint64_t start = h.app().playback().event(), put = h.session().tip().events;
+    std::vector<std::uint64_t> stops;
+    while (stops.size() < 9 && event_after(h, key::kRight) < put)
+      stops.push_back(h.app().playback().event());
+    // The removed node's first wait lies before the bookmark, and the first lost heartbeat after
+    // it.
+    ASSERT_EQ(stops.size(), fault.starts_with("crash") ? 1U : 0U) << fault;
+    for (auto stop = stops.rbegin(); stop != stops.rend(); ++stop)
+      EXPECT_EQ(event_after(h, key::kLeft), *stop);
+    EXPECT_LE(event_after(h, key::kLeft), start);
+  }
+}
+
+TEST(SavingARecording, WarnsOfTheTextAlsoInAnotherBranch) {
+  Harness h(started(), 1280, 720);
+  step_text(h, one_write(), session::AtEvent{150});
+  h.app().perform(action::kWatchMode);
+  h.settle();
+  h.app().commands().run({"crash n4"});
+  h.settle();
+  ASSERT_FALSE(h.app().part<Scripting>().is_scenario());
+  h.app().perform(action::kSaveRecording);
+  h.frame(3);
+  std::string texts;
+  for (const Fonts::Drawn& one : h.drawn()) texts += one.text + " ";
+  EXPECT_THAT(texts, testing::HasSubstr("not the scenario's text with its until and expect"));
+}
+
 }  // namespace
 }  // namespace ui

@@ -134,5 +134,27 @@ TEST(StepDecision, OpenCodeAndACycleFitEverywhere) {
       });
 }
 
+TEST(StepDecision, ACommitShowsTheMajorityThatHasLedToIt) {
+  Harness h(bookmarked_run(std::string(kSlowlySavedWrite) + "until commit n1 = 2"), 1280, 720);
+  step_at_bookmark(h);
+  EXPECT_NE(joined_texts(h).find("Does a majority hold an uncommitted entry?"), std::string::npos);
+}
+
+TEST(StepDecision, ChangesHaveTheNamesOfTheTableInBothLanguages) {
+  using step::Value;
+  const step::ShownChange first = step::on_screen(
+      step::Change{"snapshot", Value::of(raft::Index{0}), Value::of(raft::Index{4})});
+  EXPECT_EQ(first.name.english() + first.before.english() + first.after.english(), "first15");
+  const words::LanguageScope chinese(words::Language::kChinese);
+  for (const char* name :
+       {"state",    "role",     "term",     "vote",           "leader",   "last",        "stabled",
+        "commit",   "applied",  "snapshot", "votes",          "refusals", "transferee",  "voters",
+        "outgoing", "learners", "chunks",   "match n2",       "next n2",  "progress n2", "timer",
+        "timeout",  "syncs",    "key x",    "term of entry 3"}) {
+    const words::Phrase shown = step::on_screen(step::Change{name, {}, {}}).name;
+    EXPECT_NE(shown.text(), shown.english());
+  }
+}
+
 }  // namespace
 }  // namespace ui

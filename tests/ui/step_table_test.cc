@@ -6,9 +6,11 @@
 #include <string>
 #include <vector>
 
+#include "app/explaining/explain/situation.h"
 #include "app/front_ends/window/features/step/actions.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/front_ends/window/features/watch/additions.h"
+#include "app/front_ends/window/features/watch/asking.h"
 #include "app/presenting/for_desk/logs.h"
 #include "app/presenting/stage.h"
 #include "app/simulation/session/run_scenario.h"
@@ -161,6 +163,106 @@ TEST(TableInStep, AnOwnCoreHasMatchAndNextButNoWordForItsSending) {
   EXPECT_TRUE(h.draws("match "));
   EXPECT_FALSE(h.draws("probe") || h.draws("replicate"));
   EXPECT_EQ(h.words_over_words("###stage"), std::vector<std::string>{});
+}
+
+void show_trace_at(Harness& h, std::uint64_t event) {
+  ASSERT_TRUE(h.app().open_file(in_source_tree("assets/own-raft.jsonl")));
+  h.app().perform(action::kStepMode);
+  h.app().playback().go_to(session::AtEvent{event});
+  h.settle();
+}
+
+// Clicks the table where the node's row meets this heading.
+void click_cell(Harness& h, const std::string& node, const std::string& heading) {
+  const auto table = h.app().gui().widgets.find("logs");
+  ASSERT_TRUE(table);
+  const std::vector<Fonts::Drawn> texts = h.drawn();
+  const auto topmost = [&](const std::string& text) {
+    Fonts::Drawn found{};
+    for (const Fonts::Drawn& one : texts) {
+      if (one.pane == "###stage" && one.text == text && one.top >= table->min.y &&
+          (found.text.empty() || one.top < found.top))
+        found = one;
+    }
+    return found;
+  };
+  // A vote is a node's name, too, but it stands further right.
+  const auto row = std::find_if(texts.begin(), texts.end(), [&](const Fonts::Drawn& one) {
+    return one.pane == "###stage" && one.text == node && one.top >= table->min.y &&
+           one.right < topmost("role").left;
+  });
+  ASSERT_NE(row, texts.end());
+  const Fonts::Drawn head = topmost(heading);
+  h.click_at({(head.left + head.right) / 2, (row->top + row->bottom) / 2});
+  h.settle();
+}
+
+TEST(TableInStep, ATraceCountsOnlyTheViolationsSoFar) {
+  Harness h(started(), 1280, 720);
+  show_trace_at(h, 80);
+  EXPECT_TRUE(h.draws("1 check is violated"));
+  show_trace_at(h, 87);
+  EXPECT_TRUE(h.draws("3 checks are violated"));
+}
+
+TEST(TableInStep, AClickOnOneOfTwoEntriesWithOneIndexAndTermAsksAboutIt) {
+  Harness h(started(), 1280, 720);
+  show_trace_at(h, 87);
+  click_cell(h, "n2", "3");
+  const Asking::Open* const open = h.app().part<Asking>().open();
+  ASSERT_TRUE(open != nullptr && open->answer);
+  EXPECT_EQ(why::print(open->question), "log n2 3");
+  EXPECT_THAT(why::text_of(*open->answer).english(), Not(HasSubstr("x=2")));
+}
+
+TEST(TableInStep, NoLaterEventHasLedToAValueAndNoTooltipCoversTheAnswer) {
+  Harness h(started(), 1280, 1200);
+  show_trace_at(h, 87);
+  click_cell(h, "n2", "commit");
+  const Asking::Open* const open = h.app().part<Asking>().open();
+  ASSERT_TRUE(open != nullptr && open->answer);
+  ASSERT_EQ(why::print(open->question), "commit n2");
+  ASSERT_FALSE(open->answer->events.empty());
+  EXPECT_EQ(open->answer->events.back().text.english(), "violation of vote-once");
+  EXPECT_FALSE(h.draws("Violation of vote-once.") || h.draws("what led to it"));
+  EXPECT_TRUE(!h.app().gui().tip || h.app().gui().tip->what.empty());
+}
+
+TEST(TableInStep, NextKeepsItsSignBesideAReplacedEntry) {
+  Harness h(started(), 1280, 720);
+  show_in_step(
+      h,
+      "nodes 3\ncampaign n1\nuntil converged\npartition {n1}\nput x 1 via n1\ntick 2\n"
+      "campaign n2\nuntil leader n2\nput y 2 via n2\ntick 3\nheal\nuntil converged\ntick 2\n",
+      session::AtEnd{});
+  presenting::Stage stage;
+  stage.show(h.session());
+  ASSERT_FALSE(stage.marks().gone.empty());
+  const scene::RoughMeasure measure;
+  scene::DisplayList list(measure);
+  presenting::draw_logs({list, scene::dark_theme()}, stage.view(), stage.marks(),
+                        {.box = {0, 0, 752, 210}, .density = picture::Density::kStep});
+  const auto is_hollow_triangle = [](const scene::Shape& shape) {
+    return shape.kind == scene::ShapeKind::kPath && shape.closed && shape.count == 3 &&
+           !shape.paint.fill.visible();
+  };
+  EXPECT_EQ(std::count_if(list.shapes().begin(), list.shapes().end(), is_hollow_triangle), 2);
+}
+
+TEST(TableInStep, AnOwnCoresTimerThatStandsStillForetellsNothing) {
+  const auto situation_with = [](const std::string& core) {
+    session::RunOptions options;
+    options.core = "python3 '" + in_source_tree("assets/cores/" + core) + "'";
+    session::Session run =
+        *session::run_scenario_text("nodes 3\ntick 3\n", "test", options).session;
+    std::string all = why::text_of(*why::answer(run, {why::Asks::kNotLeader, {1}})).english();
+    for (const words::Phrase& line : explain::situation_of(run.view()).next) all += line.english();
+    return all;
+  };
+  EXPECT_THAT(situation_with("raft.py"), HasSubstr("times out in"));
+  EXPECT_THAT(situation_with("skeleton.py"),
+              testing::AllOf(HasSubstr("n1's election timer stands at 0 of"),
+                             Not(HasSubstr("times out in")), Not(HasSubstr("ticks left"))));
 }
 
 }  // namespace

@@ -37,6 +37,8 @@ void read_tape_labels(LabelBook& book, Glance& g, const presenting::Stage& stage
 void add_step_labels(LabelBook& book);
 void read_step_labels(LabelBook& book, Glance& g, session::Session& session,
                       const presenting::Stage& stage);
+// Points at each mark of match and next in Step's table. Returns how many there are.
+int read_mark_tips(LabelBook& book, Glance& g, ui::Harness& window);
 
 // The page "Node", from its texts in the order in which they are drawn.
 void add_node_labels(LabelBook& book);

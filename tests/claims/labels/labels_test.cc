@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "app/front_ends/window/features/step/actions.h"
 #include "app/presenting/stage.h"
 #include "raft/rng.h"
 #include "tests/claims/untidy.h"
@@ -131,6 +132,32 @@ TEST(LabelClaims, HoldInRowsWithManyKeysAndChunks) {
     for (const std::string& claim : book.take_false_claims())
       ADD_FAILURE() << event << ": " << claim;
   }
+}
+
+TEST(LabelClaims, HoldInStepWhileASnapshotIsLostAndSentAgain) {
+  LabelBook book;
+  add_step_labels(book);
+  const claims::Run run = run_of_text(
+      "nodes 3\nset sync-latency 1\ncampaign n1\nuntil converged\ncrash n3\nput x 1\ntick 6\n"
+      "compact n1 to 2\ntick 6\nrestart n3\nuntil in-flight snapshot n1->n3 = 1\n"
+      "drop snapshot n1->n3\nuntil converged\ntick 1\n");
+  const Record record(run.recording);
+  ui::Harness window(*session::Session::replay(run.recording, session::AtEnd{}), 1280, 720);
+  const sim::Cluster last = window.session().cluster().clone();
+  window.app().perform(ui::action::kStepMode);
+  int tips = 0;
+  for (Event event = 1; event <= record.end(); event += 5) {
+    window.app().playback().go_to(session::AtEvent{event});
+    window.settle();
+    Glance glance(record, window.session().cluster(), last);
+    tips += read_mark_tips(book, glance, window);
+    presenting::Stage stage;
+    stage.show(window.session());
+    read_step_labels(book, glance, window.session(), stage);
+    for (const std::string& claim : book.take_false_claims())
+      ADD_FAILURE() << event << ": " << claim;
+  }
+  EXPECT_GT(tips, 100);
 }
 
 // 30: a disk is lost. 58: a restart applies entries. 209: a violation overrules a commit. 218: a

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <cstdint>
+#include <stdexcept>
 #include <string>
 
 #include "app/explaining/step/cycle.h"
@@ -8,6 +9,7 @@
 #include "app/presenting/for_class/step_picture.h"
 #include "app/presenting/stage.h"
 #include "tests/claims/labels/labels.h"
+#include "tests/ui/harness.h"
 
 namespace claims {
 namespace {
@@ -60,6 +62,85 @@ void read_step_node(LabelBook& book, Glance& g, const step::Account& account,
   }
 }
 
+void read_snapshot_rows(LabelBook& book, Glance& g, const step::SnapshotRows& rows) {
+  for (const step::LogRow& row : rows.logs) {
+    const std::string title = row.title.english();
+    g.about = {NodeId{title.starts_with("n") ? std::stoull(title.substr(1)) : 0}};
+    book.check_sentences("snapshot row", row.what.english(), g);
+  }
+  for (const step::Way& way : rows.ways) {
+    g.about = {
+        NodeId{std::stoull(way.title.english().substr(std::string("Snapshot to n").size()))}};
+    for (const step::Station& station : way.stations) {
+      if (!station.at) continue;
+      // The cluster keeps no trace of the other stations. tests/step checks them in chosen runs.
+      const std::string label =
+          station.what.english() + " in " + std::to_string(station.at->events);
+      if (book.knows("station", label)) book.check("station", label, g);
+    }
+  }
+}
+
+bool chunk_meets(const Glance& g, FactKind kind, Event event) {
+  return g.record.first(event - 1, event, [&](const Fact& fact) {
+    return fact.kind == kind && fact.event == event && fact.to.node == g.about.node &&
+           fact.message_type == "snapshot-chunk";
+  }) != nullptr;
+}
+
+void add_snapshot_labels(LabelBook& book) {
+  const std::string row = "snapshot row";
+  book.claim(row, "Entries up to # are gone: first is #.", [](const Said& s, Glance& g) {
+    return g.own().first == s.number(1) + 1 && g.own().first == s.number(2);
+  });
+  book.states_nothing(row, {"Compaction makes no snapshot.", "A compaction is an entry.",
+                            "Each node compacts when it applies that entry."});
+  const auto has_applied = [](const Said& s, Glance& g) {
+    for (Event event = 0; event <= g.now; ++event) {
+      if (lists(g.record.nodes(event), g.about.node) &&
+          g.record.node(g.about.node, event).applied >= s.number(1))
+        return true;
+    }
+    return false;
+  };
+  book.claim(row, "It holds the store at applied #.", has_applied);
+  book.claim(row, "It holds the store at applied #, not only the compacted part.",
+             [has_applied](const Said& s, Glance& g) {
+               return has_applied(s, g) && g.own().first > 1 && s.number(1) >= g.own().first;
+             });
+  book.claim(
+      row, "Until @ has saved it, it is pending (TinyKV's pendingSnapshot), so stabled is still #.",
+      [](const Said& s, Glance& g) {
+        const NodeState& node = g.node(s.node(1));
+        return node.durable == s.number(2) && node.durable + 1 < node.first;
+      });
+  book.claim("station", "@ receives in #", [](const Said& s, Glance& g) {
+    return s.node(1) == g.about.node && chunk_meets(g, FactKind::kReceive, s.number(2));
+  });
+  book.claim("station", "lost in #",
+             [](const Said& s, Glance& g) { return chunk_meets(g, FactKind::kDrop, s.number(1)); });
+  book.claim("station", "@ installs in #", [](const Said& s, Glance& g) {
+    return g.record.node(s.node(1), s.number(2)).first >
+           g.record.node(s.node(1), s.number(2) - 1).first;
+  });
+  book.claim("station", "@ saves in #", [](const Said& s, Glance& g) {
+    const NodeState& node = g.record.node(s.node(1), s.number(2));
+    return node.durable + 1 >= node.first;
+  });
+  book.claim("station", "@ no longer leads in #", [](const Said& s, Glance& g) {
+    return !g.record.node(s.node(1), s.number(2)).leads();
+  });
+}
+
+// Returns what the leader, value 1, notes about the follower, value 2, in whose row the tip is.
+raft::Progress noted_progress(const Said& s, const Glance& g) {
+  const sim::ClusterView view = g.cluster.view();
+  for (const sim::ProgressView& peer : view.node(s.node(1))->progress) {
+    if (peer.node == s.node(2) && peer.node == g.about.node) return peer.progress;
+  }
+  throw std::logic_error("no such follower");
+}
+
 // If the text blames links, the marked one is among those that it speaks of.
 bool names_marked_link(const Said& s, Glance& /*g*/) {
   const std::string text = s.text(3);
@@ -104,14 +185,12 @@ void add_step_labels(LabelBook& book) {
   book.claim("step", "vote @", [](const Said& s, Glance& g) { return g.own().vote == s.node(1); });
   book.claim("step", "commit #",
              [](const Said& s, Glance& g) { return g.own().commit == s.number(1); });
-  book.claim("step", "committed #",
-             [](const Said& s, Glance& g) { return g.own().commit == s.number(1); });
   book.claim("step", "applied #",
              [](const Said& s, Glance& g) { return g.own().applied == s.number(1); });
   book.claim("step", "last #",
              [](const Said& s, Glance& g) { return g.own().last == s.number(1); });
-  book.claim("step", "snapshot #",
-             [](const Said& s, Glance& g) { return g.own().first == s.number(1) + 1; });
+  book.claim("step", "first #",
+             [](const Said& s, Glance& g) { return g.own().first == s.number(1); });
   book.claim("step", "stabled #",
              [](const Said& s, Glance& g) { return g.kept(g.about.node).last >= s.number(1); });
   book.claim("step", "arrives in event #",
@@ -136,6 +215,38 @@ void add_step_labels(LabelBook& book) {
   book.claim("step", "not * when the node stops at tick *", stops_at_tick);
   book.states_nothing("step", {"not * for now"});
   book.claim("answer", "marks @ @: *", names_marked_link);
+  add_snapshot_labels(book);
+  book.claim("mark", "Match: @ knows that @ has its log up to entry #",
+             [](const Said& s, Glance& g) {
+               const std::uint64_t index = s.number(3);
+               return noted_progress(s, g).match.value == index &&
+                      g.record.term_at(s.node(1), index, g.now) ==
+                          g.record.term_at(s.node(2), index, g.now);
+             });
+  book.claim("mark", "Next: the next entry that @ sends to @ is #", [](const Said& s, Glance& g) {
+    return noted_progress(s, g).next.value == s.number(3);
+  });
+}
+
+int read_mark_tips(LabelBook& book, Glance& g, ui::Harness& window) {
+  int read = 0;
+  g.about = {};
+  // A row's name is drawn before its marks.
+  for (const ui::Fonts::Drawn& one : window.drawn()) {
+    if (one.pane != "###stage") continue;
+    for (const NodeId id : g.record.nodes(g.now)) {
+      if (one.text == words::names({id}) &&
+          one.left < window.app().gui().widgets.find("logs")->min.x + 40)
+        g.about = {id};
+    }
+    if (!one.text.starts_with("match ") && !one.text.starts_with("next ")) continue;
+    ui::imgui::add_pointer({one.left + 4, (one.top + one.bottom) / 2});
+    window.frame(2);
+    const auto& tip = window.app().gui().tip;
+    book.check("mark", tip ? tip->what : "no tooltip", g);
+    ++read;
+  }
+  return read;
 }
 
 void read_step_labels(LabelBook& book, Glance& g, session::Session& session,
@@ -144,6 +255,7 @@ void read_step_labels(LabelBook& book, Glance& g, session::Session& session,
   const Result<step::Account> account = step::Accountant().latest(session);
   if (!account) return book.refute("Step has no account: " + account.error().message);
   for (const step::NodeAccount& node : account->nodes) read_step_node(book, g, *account, node);
+  read_snapshot_rows(book, g, account->snapshot_rows);
 }
 
 }  // namespace claims
