@@ -44,13 +44,13 @@ Piece change_piece(const PanelContext& c, const Column& page, const std::string&
 struct ChangedNode {
   raft::NodeId node;
   std::vector<step::ShownChange> changes;
-  std::size_t left_out = 0;
+  std::size_t left_out{};
   std::vector<raft::NodeId> equals{};  // the other nodes with just these changes
 };
 
 std::vector<ChangedNode> changed_nodes(const step::TickAccount& tick) {
-  constexpr std::size_t kMost = 4;
-  const auto beyond = [](const auto& all) { return all.size() > kMost ? all.size() - kMost : 0; };
+  static constexpr std::size_t kMost = 4;
+  const auto beyond = [](const auto& all) { return all.size() - std::min(all.size(), kMost); };
   std::vector<ChangedNode> rows;
   for (const analysis::NodeChange& node : tick.nodes) {
     ChangedNode row{node.node, step::shown_changes(tick, node, kMost),
