@@ -344,6 +344,15 @@ TEST(StepTable, NamesANoOpACompactionAndWhatIsCompacted) {
   EXPECT_THAT(shown.marks(1), HasSubstr("first 3"));
 }
 
+TEST(StepTable, NextKeepsItsSignBesideAReplacedEntry) {
+  session::Session run = run_of(
+      "nodes 3\ncampaign n1\nuntil converged\npartition {n1}\nput x 1 via n1\ntick 2\ncampaign n2\n"
+      "until leader n2\ntick 3\nheal\nuntil converged\ntick 2\n");
+  const Shown shown(run);
+  ASSERT_THAT(shown.marks(1), HasSubstr("x=1"));
+  EXPECT_GT(shown.sign(shown.row(1), false), shown.sign(shown.row(3), false));
+}
+
 TEST(StepTable, OldCellsLoseTheirCommandsBeforeTheyFold) {
   const auto log_after = [](int writes) {
     std::string text = "nodes 3\ncampaign n1\nuntil converged\n";

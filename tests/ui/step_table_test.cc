@@ -228,27 +228,6 @@ TEST(TableInStep, NoLaterEventHasLedToAValueAndNoTooltipCoversTheAnswer) {
   EXPECT_TRUE(!h.app().gui().tip || h.app().gui().tip->what.empty());
 }
 
-TEST(TableInStep, NextKeepsItsSignBesideAReplacedEntry) {
-  Harness h(started(), 1280, 720);
-  show_in_step(
-      h,
-      "nodes 3\ncampaign n1\nuntil converged\npartition {n1}\nput x 1 via n1\ntick 2\n"
-      "campaign n2\nuntil leader n2\nput y 2 via n2\ntick 3\nheal\nuntil converged\ntick 2\n",
-      session::AtEnd{});
-  presenting::Stage stage;
-  stage.show(h.session());
-  ASSERT_FALSE(stage.marks().gone.empty());
-  const scene::RoughMeasure measure;
-  scene::DisplayList list(measure);
-  presenting::draw_logs({list, scene::dark_theme()}, stage.view(), stage.marks(),
-                        {.box = {0, 0, 752, 210}, .density = picture::Density::kStep});
-  const auto is_hollow_triangle = [](const scene::Shape& shape) {
-    return shape.kind == scene::ShapeKind::kPath && shape.closed && shape.count == 3 &&
-           !shape.paint.fill.visible();
-  };
-  EXPECT_EQ(std::count_if(list.shapes().begin(), list.shapes().end(), is_hollow_triangle), 2);
-}
-
 TEST(TableInStep, AnOwnCoresTimerThatStandsStillForetellsNothing) {
   const auto situation_with = [](const std::string& core) {
     session::RunOptions options;
