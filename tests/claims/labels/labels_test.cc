@@ -134,9 +134,8 @@ TEST(LabelClaims, HoldInRowsWithManyKeysAndChunks) {
   }
 }
 
-TEST(LabelClaims, HoldInStepWhileASnapshotIsLostAndSentAgain) {
-  LabelBook book;
-  add_step_labels(book);
+// Only Step has tooltips for match and next. In this run, a snapshot is lost and sent again.
+void expect_true_labels_in_step(LabelBook& book) {
   const claims::Run run = run_of_text(
       "nodes 3\nset sync-latency 1\ncampaign n1\nuntil converged\ncrash n3\nput x 1\ntick 6\n"
       "compact n1 to 2\ntick 6\nrestart n3\nuntil in-flight snapshot n1->n3 = 1\n"
@@ -173,6 +172,7 @@ TEST(LabelClaims, HoldInUntidyRuns) {
   add_all_labels(book);
   const std::vector<std::uint64_t> seeds = seeds_to_play(untidy_plots().size());
   for (const std::uint64_t seed : seeds) expect_true_labels(book, seed);
+  expect_true_labels_in_step(book);
   const std::uint64_t reach = book.print_reach();
   EXPECT_GE(reach, seeds.size() >= untidy_plots().size() ? 80U : 1U);
 }
