@@ -1,5 +1,6 @@
 #include "app/simulation/decisions/follow.h"
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <utility>
@@ -84,6 +85,12 @@ std::string checked_way(session::Session& run, const Thread& thread) {
     if (!id || thread.kind != Thread::Kind::kEntry) continue;
     EXPECT_TRUE(run.seek(session::AtEvent{step.at.events}));
     const sim::NodeView& node = *run.view().node(*id);
+    // A node that fails in this very event shows only what its disk has kept.
+    const auto stops_it = [&](const sim::Fact& fact) {
+      return fact.event == step.at.events && fact.node == *id &&
+             (fact.kind == sim::FactKind::kCrash || fact.kind == sim::FactKind::kHalt);
+    };
+    if (std::ranges::any_of(run.facts(), stops_it)) continue;
     const raft::Index index{thread.number};
     const bool holds =
         index <= node.last && (index < node.first || node.log->entry(index)->term == thread.term);

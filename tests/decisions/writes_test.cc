@@ -142,16 +142,20 @@ class WriteAudit {
   Faults faults_;
 };
 
-TEST(DecisionWrites, EveryChangeHasADecisionWhoseRuleDeclaresIt) {
-  for_each_seed(6, [](std::uint64_t seed) {
-    session::Session session =
-        *session::Session::replay(swarm_of(seed).session.recording(), session::AtEvent{0});
-    WriteAudit audit;
+void audit_writes(std::uint64_t seed) {
+  session::Session session =
+      *session::Session::replay(swarm_of(seed).session.recording(), session::AtEvent{0});
+  WriteAudit audit;
+  audit.after_event(session);
+  while (session.position().events < session.tip().events && session.step_event())
     audit.after_event(session);
-    while (session.position().events < session.tip().events && session.step_event())
-      audit.after_event(session);
-  });
 }
+
+TEST(DecisionWrites, EveryChangeHasADecisionWhoseRuleDeclaresIt) {
+  for_each_seed(6, audit_writes);
+}
+
+TEST(DecisionWrites, ASnapshotTakesBackAStoredEntryAtItsIndex) { audit_writes(90368); }
 
 // Returns nullopt for a value that the rule has not noted as a number.
 std::optional<std::uint64_t> number_seen(const Decision& decision, const Value& value) {

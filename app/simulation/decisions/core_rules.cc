@@ -277,7 +277,7 @@ constexpr auto kCoreRules = [] {
      kGoesOn, "figure 13", "6"},
     {OF_CORE(kInstallsSnapshot), kDeed, tr_later("Replace log and state with the snapshot."),
      accepts(7).deciding(kTurn, DOES(deed::installs_snapshot(d.seen.message.index).one))
-       .writing(kLog, kFirst, kCommit, kMembers)
+       .writing(kLog, kStored, kFirst, kCommit, kMembers)
        .because(tr_later("a snapshot replaces the entries that it covers, and later entries keep their indexes (§7)")),
      kGoesOn, "figure 13", "7"},
 

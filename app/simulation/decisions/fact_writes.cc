@@ -322,9 +322,11 @@ void add_writes_from(const sim::NodeView& node, const std::vector<Decision>& of_
     decision.writes.push_back(write_at(node.id, kDamage, decision.seen.number));
   if (effect.writes.has_any(kMatch) && decision.write_of(kMembers) != nullptr)
     add_new_matches(node, decision);
-  // Removed entries no longer count as stored.
+  // Removed entries no longer count as stored. A snapshot removes those from its index on.
+  const bool only_extends = decision.rule == AnyRule(raft::Rule::kInstallsSnapshot) &&
+                            decision.seen.last < decision.seen.message.index;
   if (effect.writes.has_any(kStored) && decision.write_of(kStored) == nullptr &&
-      decision.write_of(kLog) != nullptr)
+      decision.write_of(kLog) != nullptr && !only_extends)
     decision.writes.push_back(write_at(node.id, kStored, node.durable.value));
   // The restart of a halted node begins with a crash, and may end with another halt.
   const bool has_stopped =

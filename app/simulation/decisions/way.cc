@@ -137,7 +137,7 @@ EndEvent keep_way_of_snapshot(Reader& reader, raft::NodeId receiver, std::uint64
     const auto install = std::find_if(all.begin(), all.end(), is_install);
     if (install == all.end()) return std::nullopt;
     const Decision* end = reader.first(
-        install->id, after_event(reader.end()),
+        {install->id.event, install->id.number + 1}, after_event(reader.end()),
         {.written = kinds(kStored, kRunning), .owner = receiver.value},
         [receiver](const Decision& one) {
           return one.who.node == receiver && has_written(one, kinds(kStored, kRunning));
