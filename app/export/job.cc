@@ -17,10 +17,10 @@ using session::Parcel;
 // Each of these names all parts of its value, so a new part cannot be forgotten.
 void carry_scene(Parcel& parcel, story::Scene& scene) {
   auto& [kind, step, at, title, text, options, question, covers, focus, hides_mistakes, figure,
-         slide_text, slide, slides, added, news_after, styled, notes] = scene;
+         slide_text, slide, slides, added, news_after, styled, notes, id] = scene;
   bool has_figure = figure.has_value();
   parcel(kind, step, at, title, question, covers, hides_mistakes, has_figure, slide_text, slide,
-         slides, added, news_after, notes);
+         slides, added, news_after, notes, id.line, id.is_answer);
   const auto carry_text = [&](lesson::Text& paragraph) {
     parcel.each(paragraph, [&](lesson::Span& span) {
       auto& [words, emphasis, strong, code, link, cell] = span;

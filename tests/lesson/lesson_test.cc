@@ -175,7 +175,8 @@ TEST(Lesson, ErrorsNameFileAndLine) {
       {"---\ntitle: x\ngoal: y\nminutes: 1\nneeds: 3\n---\n## S\n", "f.md:5: needs expects"},
       {"---\ntitle: x\ngoal: y\nminutes: 1\n---\nprose\n", "f.md:1: a lesson has steps"},
       {small("```raft later\ntick\n```\n"),
-       "f.md:8: expected nothing, do, hidden, notes, wall, window, page, opening or step after "
+       "f.md:8: expected nothing, do, hidden, notes, notes slide, notes answer, wall, window, "
+       "page, opening or step after "
        "raft, "
        "found "
        "'later'"},

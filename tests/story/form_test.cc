@@ -10,6 +10,7 @@
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/outline/played.h"
 #include "app/teaching/story/document/step_form.h"
 #include "tests/seeds.h"
 #include "tests/source_tree.h"
@@ -180,7 +181,11 @@ void check_random_edits(const std::string& lesson_text, std::uint64_t seed) {
       prose += shown_by(part->blocks);
     ASSERT_EQ(prose, typed_into(form, FieldKind::kProse)) << "step " << step + 1;
     ASSERT_EQ(shown_by(read.wall), typed_into(form, FieldKind::kWall)) << "step " << step + 1;
-    ASSERT_EQ(shown_by(read.notes), typed_into(form, FieldKind::kNotes)) << "step " << step + 1;
+    std::vector<lesson::Block> of_step, of_slides;
+    for (const lesson::Block& block : read.notes)
+      (block.notes_for == lesson::NotesFor::kStep ? of_step : of_slides).push_back(block);
+    ASSERT_EQ(shown_by(of_step), typed_into(form, FieldKind::kNotes)) << "step " << step + 1;
+    ASSERT_EQ(shown_by(of_slides), typed_into(form, FieldKind::kSlideNotes)) << "step " << step + 1;
     if (const std::string sentence = typed_into(form, FieldKind::kWayIn); !sentence.empty()) {
       // This block has only plain blanks.
       ASSERT_EQ(characters::with_plain_blanks(spelt("", letters_of(parsed.lesson->way_in->text))),
@@ -230,6 +235,62 @@ TEST(StepForm, AnAddedWordKeepsBoldLinksAndLists) {
   editor_of(form, FieldKind::kNotes).type("\nthird");
   EXPECT_EQ(form.text(), kFormHead + R"(A **bold** *and* [linked](a.md) word. No \*\*more\*\*.)" +
                              notes + "\n3. third\n```\n");
+}
+
+using Texts = std::vector<std::string>;
+
+// Returns each slide's title, and then its notes.
+Texts notes_by_slide(const std::string& text) {
+  const lesson::Parsed parsed = lesson::parse_lesson(text, "f.md");
+  if (!parsed.lesson) return parsed.errors;
+  Texts all;
+  for (const Scene& scene : outline_of(*play(*parsed.lesson)).scenes) {
+    all.push_back(scene.title + ":");
+    for (const std::string& note : scene.notes) all.back() += " " + note;
+  }
+  return all;
+}
+
+const std::string kQuestionAndItsRun =
+    "\n```predict\nQ: Who?\n- [x] n1 | So.\n- [ ] n2 | No.\n```\n\n```raft\ntick 1\n```\n";
+
+StepForm with_numbered_notes(const std::string& text) {
+  StepForm form(Source(text), 0);
+  int number = 0;
+  for (TextField& field : form.fields) {
+    if (field.kind == FieldKind::kSlideNotes) field.editor.type("note " + std::to_string(++number));
+  }
+  return form;
+}
+
+TEST(SlideNotes, AreReadOnlyAtTheirSlideAndGoWithIt) {
+  const std::string text = kFormHead + "Prose.\n\n```raft wall\n# A\na\n\n# B\nb\n```\n" +
+                           kQuestionAndItsRun + "\n```raft notes\nall\n```\n";
+  EXPECT_EQ(notes_by_slide(text), (Texts{"A: all", "B: all", "Who?: all", "Who?: all"}));
+  const std::string written = with_numbered_notes(text).text();
+  EXPECT_EQ(notes_by_slide(written),
+            (Texts{"A: note 1 all", "B: note 2 all", "Who?: note 3 all", "Who?: note 4 all"}));
+
+  StepForm again(Source(written), 0);
+  const Outline outline = outline_of(*play(*lesson::parse_lesson(written, "f.md").lesson));
+  std::vector<std::size_t> presses;
+  for (std::size_t field = 0; field < again.fields.size(); ++field) {
+    if (again.fields[field].kind == FieldKind::kSlideNotes)
+      presses.push_back(again.press_of(field, outline).value());
+  }
+  EXPECT_EQ(presses, (std::vector<std::size_t>{0, 1, 2, 3}));
+  again.fields[1].removed = true;
+  EXPECT_EQ(notes_by_slide(again.text()),
+            (Texts{"A: note 1 all", "Who?: note 3 all", "Who?: note 4 all"}));
+}
+
+TEST(SlideNotes, OfAStepWithoutHeadlinesBeginWithItsProse) {
+  const std::string text = kFormHead + "Prose.\n" + kQuestionAndItsRun;
+  const std::string title = StepForm(Source(text), 0).step_title;
+  EXPECT_EQ(notes_by_slide(with_numbered_notes(text).text()),
+            (Texts{title + ": note 1", "Who?: note 2", "Who?: note 3"}));
+  EXPECT_EQ(notes_by_slide(text + "\n```raft notes answer\nlate\n```\n"),
+            (Texts{title + ": Prose.", "Who?: Prose.", "Who?: late"}));
 }
 
 TEST(StepForm, TheTeacherSetsStylesAndUndoesThem) {

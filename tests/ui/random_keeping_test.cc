@@ -114,8 +114,8 @@ class RandomAuthor {
 
   std::vector<std::string> widgets_of_story(bool fields) {
     static const std::vector<std::string> kFields = {
-        "story.title",   "story.goal",  "story.step_title", "story.text",
-        "story.readers", "story.notes", "story.headline",   "story.way_in"};
+        "story.title", "story.goal",     "story.step_title", "story.text",       "story.readers",
+        "story.notes", "story.headline", "story.way_in",     "story.slide_notes"};
     std::vector<std::string> names;
     for (const auto& [name, place] : w_.app().gui().widgets.all()) {
       const std::string kind = name.substr(0, name.find(':'));

@@ -46,6 +46,9 @@ enum class BlockKind : std::uint8_t {
   kTable,    // `text` holds its cells; see characters::table_rows()
 };
 
+// The slides at which the lecturer reads a block of notes. See lecturer_notes.h.
+enum class NotesFor : std::uint8_t { kStep, kSlide, kAnswer };
+
 struct Block {
   BlockKind kind = BlockKind::kParagraph;
   std::size_t line = 1;   // its first line; for a fenced block, the line of the fence
@@ -60,6 +63,7 @@ struct Block {
   bool closed = true;             // kCode: false if the closing fence is missing
   bool at_desk = false;           // from a `raft window` block: it speaks to somebody with a mouse
   std::size_t overfull_line = 0;  // kTable: its first row with more cells than the header; 0: none
+  NotesFor notes_for = NotesFor::kStep;
   bool operator==(const Block&) const = default;
 };
 

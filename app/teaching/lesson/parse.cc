@@ -8,6 +8,7 @@
 #include "app/support/characters/unicode.h"
 #include "app/teaching/lesson/blocks.h"
 #include "app/teaching/lesson/deed.h"
+#include "app/teaching/lesson/lecturer_notes.h"
 #include "app/teaching/lesson/lines.h"
 
 namespace lesson {
@@ -162,9 +163,11 @@ class LessonReader {
   }
 
   void take_commands(const Block& block, std::string_view how, Step& to) {
-    if (how == "notes" || how == "wall") {
-      std::vector<Block> prose = read_hint(block, file_, complaints_).blocks;
-      std::move(prose.begin(), prose.end(), std::back_inserter(how == "wall" ? to.wall : to.notes));
+    if (const auto notes = notes_for("raft " + std::string(how)); notes || how == "wall") {
+      for (Block& each : read_hint(block, file_, complaints_).blocks) {
+        each.notes_for = notes.value_or(NotesFor::kStep);
+        (notes ? to.notes : to.wall).push_back(std::move(each));
+      }
       return;
     }
     if (how == "window" || how == "page") {
@@ -182,10 +185,11 @@ class LessonReader {
     } else if (how == "hidden") {
       commands.doing = Doing::kHidden;
     } else if (!how.empty()) {
-      return complain(block.line,
-                      "expected nothing, do, hidden, notes, wall, window, page, opening or step "
-                      "after raft, found '" +
-                          characters::shortened(how, 40) + "'");
+      return complain(
+          block.line,
+          "expected nothing, do, hidden, notes, notes slide, notes answer, wall, window, "
+          "page, opening or step after raft, found '" +
+              characters::shortened(how, 40) + "'");
     }
     const bool by_hand = commands.doing == Doing::kByHand;
     if (by_hand && to.by_hand())

@@ -73,7 +73,7 @@ class Outliner {
     }
     for (Scene& scene : scenes_) {
       scene.hides_mistakes = lesson::hides_mistakes(lesson, scene.step);
-      scene.notes = lesson::plain_notes_of(lesson.steps[scene.step], lesson.names);
+      scene.notes = lesson::plain_notes_of(lesson.steps[scene.step], lesson.names, scene.id);
     }
     // A mark that an entry cannot stay could answer a question several scenes ahead. The author of
     // a wall text or of a close-up has chosen its picture.
@@ -176,6 +176,7 @@ class Outliner {
       while (heading != wall.end() && heading->line < before_line) {
         const auto next = std::find_if(heading + 1, wall.end(), is_heading);
         Scene scene{.step = step_, .focus = focus_at(part)};
+        scene.id = {heading->line};
         scene.title = keep_styles(scene, heading->text);
         scene.figure = lesson::figure_of(step(), heading->line);
         add_prose(scene.text, blocks(heading + 1, next));
@@ -238,6 +239,7 @@ class Outliner {
   void ask(const lesson::Predict& question, std::size_t part) {
     Scene scene{
         .kind = SceneKind::kQuestion, .step = step_, .question = question.index, .focus = focus_};
+    scene.id = {question.line};
     scene.title = keep_styles(scene, question.question);
     for (const lesson::Choice& choice : question.choices)
       scene.options.push_back(
@@ -246,6 +248,7 @@ class Outliner {
     scene.at = end_of_premise(played_, question, premise_in(focus_)).value_or(scene.at);
     scenes_.push_back(scene);
     scene.kind = SceneKind::kAnswer;
+    scene.id.is_answer = true;
     scene.covers = {};
     const auto judged = played_.judged.find(question.index);
     if (judged != played_.judged.end()) scene.at = judged->second;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "app/teaching/lesson/cover.h"
+#include "app/teaching/lesson/lecturer_notes.h"
 #include "app/teaching/lesson/outline/span.h"
 
 namespace story {
@@ -43,6 +44,7 @@ struct Scene {
   // The title, the options and their comments once more, as far as they have styles.
   std::vector<lesson::Text> styled{};
   std::vector<std::string> notes{};  // the lecturer's, in paragraphs
+  lesson::SlideId id{};              // says which notes of the step are its own
 
   // Returns the title, an option or a comment with its styles.
   lesson::Text with_styles(const std::string& plain) const;

@@ -36,7 +36,8 @@ std::size_t step_after_close_ups(const Played& played, std::size_t step) {
 std::vector<const Piece*> closing_questions(const SourceStep& step) {
   std::vector<const Piece*> found;
   for (const Piece& piece : step.pieces) {
-    if (piece.asks()) {
+    // The notes of a question and of its answer stay with it.
+    if (piece.asks() || (!found.empty() && piece.info.starts_with("raft notes "))) {
       found.push_back(&piece);
     } else if (piece.info != "raft notes") {
       found.clear();

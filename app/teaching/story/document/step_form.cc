@@ -21,11 +21,15 @@ std::string headline_of(const TextField& field) {
   return replaces(field.headline, old) ? field.headline : old;
 }
 
+bool lies_in(std::size_t line, const Piece& piece) {
+  return piece.line <= line && line < piece.end;
+}
+
 // A lesson must have no such block without words.
 std::string without_empty_blocks(const Source& source, std::size_t step) {
   std::vector<Change> changes;
   for (const Piece& piece : source.steps()[step].pieces) {
-    if (piece.info != "raft wall" && piece.info != "raft notes") continue;
+    if (piece.info != "raft wall" && !lesson::notes_for(piece.info)) continue;
     const auto blocks = lesson::parse_markdown(piece.text, "");
     if (blocks && blocks->empty()) changes.push_back(source.removal(piece));
   }
@@ -70,6 +74,7 @@ StepForm::StepForm(Source source, std::size_t step) : source_(std::move(source))
     add_walls();
     add_figures();
     add_prose();
+    add_slide_notes();
     fields.push_back({.kind = FieldKind::kNotes, .paragraphs = paragraphs_in("raft notes")});
     for (TextField& field : fields) field.editor = TextEditor(styled_of(field.paragraphs));
     add_way_in();
@@ -77,13 +82,16 @@ StepForm::StepForm(Source source, std::size_t step) : source_(std::move(source))
   written_ = stamp();
 }
 
+std::vector<FiledParagraph> StepForm::paragraphs_in(const Piece& block) const {
+  const auto blocks = lesson::parse_markdown(block.text, "", block.line + 1);
+  return blocks ? paragraphs_of(source_, *blocks, block.end - 1) : std::vector<FiledParagraph>{};
+}
+
 std::vector<FiledParagraph> StepForm::paragraphs_in(const std::string& info) const {
   std::vector<FiledParagraph> found;
   for (const Piece& piece : source_.steps()[step_].pieces) {
     if (piece.info != info) continue;
-    const auto blocks = lesson::parse_markdown(piece.text, "", piece.line + 1);
-    if (!blocks) continue;
-    const std::vector<FiledParagraph> more = paragraphs_of(source_, *blocks, piece.end - 1);
+    const std::vector<FiledParagraph> more = paragraphs_in(piece);
     found.insert(found.end(), more.begin(), more.end());
   }
   return found;
@@ -142,6 +150,60 @@ void StepForm::add_prose() {
   if (fields.size() == walls) fields.emplace_back();
 }
 
+void StepForm::add_slide_notes() {
+  const std::vector<Piece>& pieces = source_.steps()[step_].pieces;
+  std::vector<lesson::SlideId> slides;
+  for (const Piece& piece : pieces) {
+    if (piece.info == "predict")
+      slides.insert(slides.end(), {{piece.line, false}, {piece.line, true}});
+    for (const TextField& wall : fields) {
+      if (wall.heading && lies_in(wall.first_line(), piece)) slides.push_back({wall.first_line()});
+    }
+  }
+  if (!has_wall() || slides.empty()) slides.insert(slides.begin(), lesson::SlideId{});
+  std::size_t answers = 0;
+  for (const lesson::SlideId& slide : slides) {
+    TextField field{.kind = FieldKind::kSlideNotes, .questions_before = answers, .slide = slide};
+    answers += slide.is_answer ? 1 : 0;
+    for (const Piece& piece : pieces) {
+      const lesson::NotesFor kind = lesson::notes_for(piece.info).value_or(lesson::NotesFor::kStep);
+      if (kind == lesson::NotesFor::kStep || slide_of_notes(slides, piece.line, kind) != slide)
+        continue;
+      const std::vector<FiledParagraph> more = paragraphs_in(piece);
+      field.paragraphs.insert(field.paragraphs.end(), more.begin(), more.end());
+    }
+    // For a step of one slide, the step's notes are enough.
+    if (slides.size() > 1 || !field.paragraphs.empty()) fields.push_back(std::move(field));
+  }
+}
+
+std::optional<std::size_t> StepForm::wall_of(lesson::SlideId slide) const {
+  for (std::size_t field = 0; field < fields.size(); ++field) {
+    if (fields[field].heading && fields[field].first_line() == slide.line) return field;
+  }
+  return std::nullopt;
+}
+
+// The block stands right below the slide's own, so that it moves with that.
+Change StepForm::new_slide_notes(lesson::SlideId slide, const Lines& notes) const {
+  Lines lines = {"", slide.is_answer ? "```raft notes answer" : "```raft notes slide"};
+  lines.insert(lines.end(), notes.begin(), notes.end());
+  lines.emplace_back("```");
+  std::size_t line = source_.steps()[step_].heading.end;
+  const std::optional<std::size_t> wall = wall_of(slide);
+  for (const Piece& piece : source_.steps()[step_].pieces) {
+    if (!lies_in(slide.line, piece)) continue;
+    line = piece.end;
+    if (!wall || !fields[*wall + 1].heading || !lies_in(fields[*wall + 1].first_line(), piece))
+      break;
+    // The next slide is in the same block, so the notes divide that block.
+    line = fields[*wall + 1].first_line();
+    lines.insert(lines.begin(), source_.lines(piece.end - 1, piece.end).front());
+    lines.insert(lines.end(), {"", source_.lines(piece.line, piece.line + 1).front()});
+  }
+  return {line, line, std::move(lines)};
+}
+
 void StepForm::add_way_in() {
   const Piece* block = way_in_block(source_);
   if (block == nullptr) return;
@@ -167,7 +229,9 @@ std::vector<std::string> StepForm::stamp() const {
 }
 
 std::vector<Change> StepForm::changes_of(const TextField& field) const {
-  const StyledText typed = field.removed ? StyledText{} : tidied(field.editor.text());
+  const std::optional<std::size_t> wall = wall_of(field.slide);
+  const bool removed = field.removed || (wall && fields[*wall].removed);
+  const StyledText typed = removed ? StyledText{} : tidied(field.editor.text());
   if (field.kind == FieldKind::kWayIn) {
     if (typed.empty() || field.editor.revision() == 0) return {};
     return {reworded_way_in(source_, markdown_of(typed.front().letters))};
@@ -188,6 +252,7 @@ std::vector<Change> StepForm::changes_of(const TextField& field) const {
   }
   if (!field.paragraphs.empty() || typed.empty()) return changes;
   Lines lines = new_lines_of(typed);
+  if (field.kind == FieldKind::kSlideNotes) return {new_slide_notes(field.slide, lines)};
   std::size_t line = source_.steps()[step_].end_of_prose();
   if (field.kind == FieldKind::kWall) {
     line = field.heading ? field.heading->piece.end : field.first_line();
@@ -231,7 +296,6 @@ std::string StepForm::write() {
 // This follows the order in which outline_of() makes the scenes.
 std::optional<std::size_t> StepForm::press_of(std::size_t field, const Outline& outline) const {
   const TextField& own = fields[field];
-  if (own.kind != (has_wall() ? FieldKind::kWall : FieldKind::kProse)) return std::nullopt;
   const auto nth = [&](SceneKind kind, std::size_t skipped) {
     std::optional<std::size_t> found;
     for (std::size_t press = 0; press < outline.scenes.size(); ++press) {
@@ -242,6 +306,13 @@ std::optional<std::size_t> StepForm::press_of(std::size_t field, const Outline& 
     }
     return found;
   };
+  if (own.kind == FieldKind::kSlideNotes) {
+    if (const std::optional<std::size_t> wall = wall_of(own.slide)) return press_of(*wall, outline);
+    if (own.slide.line == 0) return nth(SceneKind::kStep, 0);
+    return nth(own.slide.is_answer ? SceneKind::kAnswer : SceneKind::kQuestion,
+               own.questions_before);
+  }
+  if (own.kind != (has_wall() ? FieldKind::kWall : FieldKind::kProse)) return std::nullopt;
   if (own.heading) {
     const auto presses =
         std::count_if(outline.scenes.begin(), outline.scenes.end(), [this](const Scene& scene) {
@@ -266,7 +337,7 @@ Scene StepForm::as_typed(std::size_t press, const Outline& outline) const {
   if (scene.kind == SceneKind::kStep && replaces(step_title, "")) scene.title = step_title;
   bool first = true;
   for (std::size_t field = 0; field < fields.size(); ++field) {
-    if (press_of(field, outline) != press) continue;
+    if (fields[field].kind == FieldKind::kSlideNotes || press_of(field, outline) != press) continue;
     if (std::exchange(first, false)) scene.text.clear();
     if (fields[field].heading) scene.title = headline_of(fields[field]);
     const StyledText typed = tidied(fields[field].editor.text());

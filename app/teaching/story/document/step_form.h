@@ -16,10 +16,11 @@
 namespace story {
 
 enum class FieldKind : std::uint8_t {
-  kWall,   // one press of the step's `raft wall` blocks
-  kProse,  // the prose between two questions, tasks or blocks of commands
-  kNotes,
-  kWayIn,  // the sentence of the lesson's `raft step` block
+  kWall,        // one press of the step's `raft wall` blocks
+  kProse,       // the prose between two questions, tasks or blocks of commands
+  kSlideNotes,  // the notes of one slide
+  kNotes,       // those of the whole step
+  kWayIn,       // the sentence of the lesson's `raft step` block
 };
 
 struct TextField {
@@ -34,6 +35,7 @@ struct TextField {
   std::vector<Piece> figures{};  // the code, pictures and tables of a press, which no field edits
   std::size_t questions_before = 0;  // in its step
   bool after_task = false;
+  lesson::SlideId slide{};  // for kSlideNotes
 
   // REQUIRES: it is a field of the wall.
   std::size_t first_line() const;
@@ -63,7 +65,10 @@ class StepForm {
   // The same, and is_changed() becomes false.
   std::string write();
 
-  // Returns the scene that shows the field. None if no class sees it.
+  // Returns the wall's field whose headline begins this slide. None for any other slide.
+  std::optional<std::size_t> wall_of(lesson::SlideId slide) const;
+  // Returns the scene that shows the field, or that its notes are for. None if there is no such
+  // one.
   std::optional<std::size_t> press_of(std::size_t field, const Outline& outline) const;
   // Returns the scene with the words that the fields have now.
   Scene as_typed(std::size_t press, const Outline& outline) const;
@@ -72,10 +77,13 @@ class StepForm {
   void add_walls();
   void add_figures();
   void add_prose();
+  void add_slide_notes();
   void add_way_in();
-  // Returns the paragraphs inside the step's blocks of this kind.
+  // Returns the paragraphs inside the block, or inside the step's blocks of this kind.
+  std::vector<FiledParagraph> paragraphs_in(const Piece& block) const;
   std::vector<FiledParagraph> paragraphs_in(const std::string& info) const;
   std::vector<Change> changes_of(const TextField& field) const;
+  Change new_slide_notes(lesson::SlideId slide, const Lines& notes) const;
 
   Source source_{""};
   std::size_t step_ = 0;

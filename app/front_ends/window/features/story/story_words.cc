@@ -60,9 +60,10 @@ std::size_t Storytelling::line_of_focus() {
   if (!outline.scenes[shown].focus.items.empty()) return outline.scenes[shown].focus.line;
   // The lines of `typed` are those from before the user typed.
   const story::StepForm filed(document_->source(), step_);
-  for (std::size_t field = 0; filed.has_wall() && field < filed.fields.size(); ++field) {
+  for (std::size_t field = 0; field < filed.fields.size(); ++field) {
     const story::TextField& wall = filed.fields[field];
-    if (filed.press_of(field, outline) == shown) return wall.first_line();
+    if (wall.kind == story::FieldKind::kWall && filed.press_of(field, outline) == shown)
+      return wall.first_line();
   }
   return 0;
 }

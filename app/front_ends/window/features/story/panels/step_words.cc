@@ -40,6 +40,7 @@ std::string who_sees(FieldKind kind, bool has_wall) {
 std::string field_name(FieldKind kind, bool has_wall, std::size_t number) {
   std::string name = kind == FieldKind::kProse && has_wall ? "story.readers" : "story.text";
   if (kind == FieldKind::kNotes) name = "story.notes";
+  if (kind == FieldKind::kSlideNotes) return "story.slide_notes:" + std::to_string(number + 1);
   return number == 0 ? name : name + ":" + std::to_string(number + 1);
 }
 
@@ -73,6 +74,31 @@ void add_prose_head(Column& page, const story::TextField& prose, const story::Te
   page.gap(Gap::kTight);
 }
 
+std::string slide_name(const story::StepForm& form, const story::TextField& notes) {
+  if (const auto wall = form.wall_of(notes.slide)) return form.fields[*wall].headline;
+  if (notes.slide.line == 0) return form.step_title;
+  const std::string kind = notes.slide.is_answer ? tr("With the answer") : tr("With the question");
+  return notes.questions_before == 0 ? kind
+                                     : kind + " " + std::to_string(notes.questions_before + 1);
+}
+
+// The fields of single slides stand right before `of_step`, which holds the whole step's notes.
+void add_notes_of_slides(PanelContext& c, Column& page, std::size_t of_step) {
+  const story::StepForm& form = c.part<Storytelling>().typed;
+  std::size_t first = of_step;
+  while (form.fields[first - 1].kind == FieldKind::kSlideNotes) --first;
+  for (std::size_t field = first; field < of_step; ++field) {
+    page.gap(Gap::kSmall);
+    page.text(slide_name(form, form.fields[field]), page.type().small);
+    page.gap(Gap::kTight);
+    drawing::add_text_field(c, page, field_name(FieldKind::kSlideNotes, false, field - first),
+                            field, 1);
+  }
+  if (first == of_step) return;
+  page.gap(Gap::kSmall);
+  page.text(tr("With every slide of this step"), page.type().small);
+}
+
 }  // namespace
 
 void add_step_words(PanelContext& c, Column& page) {
@@ -82,10 +108,14 @@ void add_step_words(PanelContext& c, Column& page) {
   std::size_t first = 0;
   while (fields[first].kind != kind) ++first;
   const std::size_t last_used = story.editing.field.value_or(first);
-  page.flow({audiences(story), piece::fill(),
-             drawing::style_tools(c, fields[last_used].kind == kind ? last_used : first)},
-            Gap::kSmall);
+  const bool in_sight =
+      fields[last_used].kind == kind ||
+      (fields[last_used].kind == FieldKind::kSlideNotes && kind == FieldKind::kNotes);
+  page.flow(
+      {audiences(story), piece::fill(), drawing::style_tools(c, in_sight ? last_used : first)},
+      Gap::kSmall);
   page.text(who_sees(kind, story.typed.has_wall()), page.type().faint);
+  if (kind == FieldKind::kNotes) add_notes_of_slides(c, page, first);
   for (std::size_t field = first; field < fields.size() && fields[field].kind == kind; ++field) {
     page.gap(field == first ? Gap::kSmall : Gap::kMedium);
     if (kind == FieldKind::kWall) add_press_head(c, page, field);
