@@ -9,6 +9,15 @@
 
 namespace presenting {
 
+bool has_fresh_command(const session::Session& session, double ticks_per_second) {
+  constexpr double kSecondsAfterCommand = 5;
+  const session::RecordedCommand* last = nearby_commands(session).last;
+  if (last == nullptr || (last->at.events == 0 && last->as<sim::SetNetwork>() != nullptr))
+    return false;
+  const double ticks = static_cast<double>((session.position().at - last->at.at).millis) / 1000;
+  return ticks < kSecondsAfterCommand * ticks_per_second;
+}
+
 const analysis::AwaitedTimer& IdleSkip::timer(session::Session& session) {
   const sim::Cluster::Moment now = session.cluster().moment();
   if (std::exchange(seen_, now) == now) return timer_;
@@ -33,7 +42,8 @@ bool IdleSkip::pass(session::Session& session, double seconds, double ticks_per_
                     const Advance& advance) {
   const sim::Instant from = session.position().at, end = std::max(from, end_in(session));
   const double ticks = static_cast<double>((end - from).millis) / 1000;
-  if (ticks <= (is_on() ? 0 : std::max(1.0, ticks_per_second * kSeconds))) {
+  if (ticks <= (is_on() ? 0 : std::max(1.0, ticks_per_second * kSeconds)) ||
+      has_fresh_command(session, ticks_per_second)) {
     speed_ = 0;
     return false;
   }

@@ -10,6 +10,10 @@
 
 namespace presenting {
 
+// True for five seconds after a command, at this speed. No time is skipped then, so that the user
+// can take the command back before a timer fires. A new run's first setting does not count.
+bool has_fresh_command(const session::Session& session, double ticks_per_second);
+
 class IdleSkip {
  public:
   static constexpr double kSeconds = 2;

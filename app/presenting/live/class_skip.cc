@@ -28,6 +28,10 @@ bool waits_for_slow_leftovers(const sim::ClusterView& view) {
 bool skip_before_class(IdleSkip& skip, session::Session& session, double seconds,
                        double ticks_per_second, const IdleSkip::Advance& advance) {
   using Kind = analysis::AwaitedTimer::Kind;
+  if (has_fresh_command(session, ticks_per_second)) {
+    skip = {};
+    return false;
+  }
   const Kind awaited = skip.timer(session).kind;
   double takes = 1;  // in seconds
   // The picture shows neither a disk at work nor an unknown timer, but it shows an entry that waits
