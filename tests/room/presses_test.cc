@@ -6,6 +6,7 @@
 #include <fstream>
 
 #include "app/checking/drawn/starts.h"
+#include "app/classroom/host/phone_picture.h"
 #include "app/export/svg.h"
 #include "app/presenting/drawn_board.h"
 #include "app/presenting/lecture.h"
@@ -142,6 +143,62 @@ TEST_F(Presses, TickOnlyTheScenesThatTheClassHasSeen) {
   ASSERT_TRUE(lecture->go_to({1, 0}));
   while (lecture->place().scene == 1) ASSERT_TRUE(lecture->next(false));
   EXPECT_TRUE(lecture->has_shown(1));
+}
+
+TEST_F(Presses, SayHowFarAheadOrLateTheLecturerIs) {
+  constexpr std::uint64_t kMinute = 60;
+  begin(lesson::shipped_file("lecture.playlist"));
+  EXPECT_EQ(lecture->timing(0), "on time");
+  ASSERT_TRUE(lecture->go_to({lecture->playlist().scenes.size() - 1, 0}));
+  const std::uint64_t end = lecture->playlist().minutes(),
+                      start = end - lecture->playlist().scenes.back().minutes;
+  EXPECT_EQ(lecture->timing(8 * kMinute), "far ahead, by " + std::to_string(start - 8) + " min");
+  EXPECT_EQ(lecture->timing((start - 3) * kMinute), "3 min ahead");
+  EXPECT_EQ(lecture->timing(start * kMinute - 59), "on time");
+  EXPECT_EQ(lecture->timing(end * kMinute), "on time");
+  EXPECT_EQ(lecture->timing((end + 2) * kMinute), "2 min late.");
+}
+
+std::size_t times_written(const std::string& svg, const std::string& words) {
+  std::size_t count = 0;
+  for (std::size_t at = 0; (at = svg.find(">" + words + "<", at)) != std::string::npos; ++at)
+    ++count;
+  return count;
+}
+
+// Returns how many such words the wall has.
+std::size_t expect_on_phone(const Sight& sight) {
+  room::Slide slide;
+  slide.question.emplace();
+  Sight stage = sight;
+  stage.words.text.clear();
+  const std::string wall = svg_of(stage), phone = host::phone_picture(sight, slide).light;
+  std::vector<std::string> parts = {"heartbeat", "vote?", "client waits"};
+  for (const picture::Node& node : sight.content.nodes) {
+    if (!node.note.text.empty()) parts.push_back(node.note.text.text());
+  }
+  std::size_t count = 0;
+  for (const std::string& words : parts) {
+    count += times_written(wall, words);
+    EXPECT_TRUE(times_written(wall, words) == 0 || times_written(phone, words) > 0)
+        << sight.words.headline << " lacks " << words;
+  }
+  return count;
+}
+
+TEST_F(Presses, OfAQuestionShowAPhoneTheTimeoutsMessagesAndClientsOfTheWall) {
+  std::size_t compared = 0;
+  for (const std::string name : lesson::kPlaylists) {
+    const lesson::Playlist playlist =
+        *lesson::load_playlist(lesson::shipped_file(name + ".playlist"));
+    for (std::size_t scene = 0; scene < playlist.scenes.size(); ++scene) {
+      const Result<OpenedScene> opened = open_scene(playlist, scene);
+      for (const Press& press : opened->script.presses) {
+        if (press.kind() == story::SceneKind::kQuestion) compared += expect_on_phone(press.sight);
+      }
+    }
+  }
+  EXPECT_GT(compared, 20U);
 }
 
 TEST_F(Presses, DuringAMotionFinishIt) {

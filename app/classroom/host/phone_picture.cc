@@ -45,6 +45,42 @@ void shrink_illustration(picture::Content& content) {
       picture::Exhibit{picture::Illustration{coarse, found->aspect, found->description}});
 }
 
+// Counts the messages, clients and counts that the frame has room for, and the nodes' notes, such
+// as "timeout 11".
+std::size_t parts_in(const picture::Frame& frame, const picture::Picture& shown) {
+  using picture::MarkKind;
+  const scene::RoughMeasure measure;
+  scene::DisplayList list(measure);
+  std::size_t parts = 0;
+  for (const picture::Mark& mark : picture::draw({list, scene::light_theme()}, frame, shown)) {
+    if (mark.kind == MarkKind::kMessage || mark.kind == MarkKind::kClient ||
+        mark.kind == MarkKind::kCount)
+      ++parts;
+  }
+  for (const scene::Shape& shape : list.shapes()) {
+    for (const picture::Node& node : shown.content.nodes) {
+      if (shape.kind == scene::ShapeKind::kText && list.text_of(shape) == node.note.text.text())
+        ++parts;
+    }
+  }
+  return parts;
+}
+
+// A phone's own layout leaves out what does not fit, and a question may be about just that. Then
+// the picture takes the wall's layout, at the largest scale that shows the most.
+picture::Frame frame_for_question(const scene::Box& box, const picture::Picture& shown) {
+  picture::Frame best = picture::inset_frame(box);
+  std::size_t most = parts_in(best, shown);
+  // In the picture's units. The wall is 1280 wide.
+  for (const float width : {680.0F, 760.0F, 840.0F, 920.0F, 1000.0F, 1100.0F, 1200.0F}) {
+    const picture::Frame wider{.box = box, .scale = box.w / width, .margin = best.margin};
+    const std::size_t parts = parts_in(wider, shown);
+    if (parts > most) best = wider;
+    most = std::max(most, parts);
+  }
+  return best;
+}
+
 }  // namespace
 
 room::Picture phone_picture(const presenting::Sight& sight, const room::Slide& slide) {
@@ -72,12 +108,16 @@ room::Picture phone_picture(const presenting::Sight& sight, const room::Slide& s
                         .height = static_cast<std::uint64_t>(box.h)};
   for (const std::string& sentence : picture::description_of(content, needs.form))
     picture.sentence += (picture.sentence.empty() ? "" : " ") + sentence;
+  const picture::Words no_words;
+  const picture::Picture shown{
+      .content = content, .needs = needs, .words = no_words, .paper = false};
+  const picture::Frame frame = slide.question && !content.exhibit ? frame_for_question(box, shown)
+                                                                  : picture::inset_frame(box);
   const scene::RoughMeasure measure;  // a phone draws with its own fonts
   for (const bool dark : {false, true}) {
     scene::DisplayList list(measure);
-    const picture::Marks marks = picture::draw(
-        {list, dark ? scene::dark_theme() : scene::light_theme()}, picture::inset_frame(box),
-        {.content = content, .needs = needs, .words = {}, .paper = false});
+    const picture::Marks marks =
+        picture::draw({list, dark ? scene::dark_theme() : scene::light_theme()}, frame, shown);
     std::string svg = exporter::svg_of(list, box.w, box.h);
     if (svg.size() <= room::kMostPictureBytes)
       (dark ? picture.dark : picture.light) = std::move(svg);

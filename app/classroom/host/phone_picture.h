@@ -6,8 +6,8 @@
 
 namespace host {
 
-// The picture gets less height if the slide has a question. In a game, up to five nodes stay where
-// a finger expects them.
+// With a question, the picture gets less height, and shrinks until it shows what the wall shows. In
+// a game, up to five nodes stay where a finger expects them.
 room::Picture phone_picture(const presenting::Sight& sight, const room::Slide& slide);
 
 }  // namespace host
