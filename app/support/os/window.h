@@ -28,6 +28,9 @@ void allow_input_method(GLFWwindow* window, bool allowed);
 // Only macOS has this. It takes the window's frame away, and lifts the window above the menu bar
 // and the Dock. With false, it undoes that.
 void cover_desktop(GLFWwindow* window, bool covers);
+// Only macOS and Windows have this. There a window that fills a screen stays above all others, even
+// those of the active program. With false, it becomes an ordinary window of the same size.
+void keep_in_front(GLFWwindow* window, bool in_front);
 // Only Windows has this. While the user drags or resizes a window there, GLFW's functions for
 // events do not return. `draw` is then called about 60 times a second instead.
 void draw_while_dragged(GLFWwindow* window, void (*draw)(GLFWwindow*));

@@ -116,6 +116,7 @@ void HallWindows::place_main(const Seating::Plan& plan) {
     if (maximised_) glfwMaximizeWindow(window);
   }
   if (wanted) fill_monitor(window, *wanted);
+  in_front_ = true;
   filled_ = wanted;
 }
 
@@ -139,6 +140,7 @@ void HallWindows::open_wall(const std::optional<Monitor>& monitor) {
   // A window manager may have ignored the position of the hidden window.
   put_window(wall_, area);
   fill_monitor(wall_, *monitor);
+  in_front_ = true;
 }
 
 void HallWindows::close_wall() {
@@ -173,6 +175,20 @@ void HallWindows::arrange(Seating::Open open) {
     glfwFocusWindow(screen_.window());
 }
 
+// Alt+Tab and the file dialog must be able to bring another window in front of ours. Under X11 and
+// Wayland, the desktop sees to that.
+void HallWindows::follow_focus() {
+  if constexpr (os::kMacOs || os::kWindows) {
+    const auto has_focus = [](GLFWwindow* window) {
+      return window != nullptr && glfwGetWindowAttrib(window, GLFW_FOCUSED) == GLFW_TRUE;
+    };
+    const bool active = has_focus(screen_.window()) || has_focus(wall_);
+    if (std::exchange(in_front_, active) == active) return;
+    if (wall_ != nullptr && wall_on_) os::keep_in_front(wall_, active);
+    if (filled_) os::keep_in_front(screen_.window(), active);
+  }
+}
+
 bool HallWindows::follow() {
   // Nothing reports that a screen has got another place or size, so we look twice a second.
   constexpr double kLookEvery = 0.5;
@@ -188,6 +204,7 @@ bool HallWindows::follow() {
     arrange(open);
     looked_ = now;
   }
+  follow_focus();
   const ImVec2 size = wall_ == nullptr ? ImVec2{0, 0} : pixels_of(wall_);
   const bool resized = size.x != state.presenter.size.x || size.y != state.presenter.size.y;
   state.presenter.size = size;

@@ -46,6 +46,7 @@ class HallWindows {
   void place_main(const Seating::Plan& plan);
   void open_wall(const std::optional<Monitor>& monitor);
   void close_wall();
+  void follow_focus();
 
   Screen& screen_;
   App& app_;
@@ -59,6 +60,7 @@ class HallWindows {
   std::optional<Monitor> wall_on_, filled_;  // the screens that the two windows fill
   DesktopArea windowed_;                     // the main window before it filled a screen
   bool maximised_ = false;                   // likewise
+  bool in_front_ = true;  // the windows that fill a screen cover those of other programs
 };
 
 }  // namespace ui

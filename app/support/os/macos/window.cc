@@ -33,12 +33,17 @@ bool load_opengl() { return true; }
 void place_candidates(GLFWwindow* /*window*/, int /*x*/, int /*y*/) {}
 void allow_input_method(GLFWwindow* /*window*/, bool /*allowed*/) {}
 
-void cover_desktop(GLFWwindow* window, bool covers) {
+void keep_in_front(GLFWwindow* window, bool in_front) {
   constexpr long kNormalLevel = 0, kAboveMenuBar = 25;
+  call_method<void>(glfwGetCocoaWindow(window),
+                    "setLevel:", in_front ? kAboveMenuBar : kNormalLevel);
+}
+
+void cover_desktop(GLFWwindow* window, bool covers) {
   const id native = glfwGetCocoaWindow(window);
   glfwSetWindowAttrib(window, GLFW_DECORATED, covers ? GLFW_FALSE : GLFW_TRUE);
   glfwSetWindowAttrib(window, GLFW_RESIZABLE, covers ? GLFW_FALSE : GLFW_TRUE);
-  call_method<void>(native, "setLevel:", covers ? kAboveMenuBar : kNormalLevel);
+  keep_in_front(window, covers);
   call_method<void>(native, "setHasShadow:", static_cast<BOOL>(!covers));
   // A window without a frame forgets its title. GLFW gives the same one to its icon in the Dock.
   if (!covers) call_method<void>(native, "setTitle:", call_method<id>(native, "miniwindowTitle"));

@@ -61,6 +61,17 @@ void allow_input_method(GLFWwindow* window, bool allowed) {
     ::ImmAssociateContextEx(native, nullptr, allowed ? IACE_DEFAULT : 0);
 }
 
+void keep_in_front(GLFWwindow* window, bool in_front) {
+  constexpr UINT kOnlyTheOrder = SWP_NOMOVE | SWP_NOSIZE | SWP_NOACTIVATE;
+  const HWND native = glfwGetWin32Window(window), active = ::GetForegroundWindow();
+  ::SetWindowPos(native, in_front ? HWND_TOPMOST : HWND_NOTOPMOST, 0, 0, 0, 0, kOnlyTheOrder);
+  if (in_front || active == nullptr || active == native) return;
+  // The window is now the first of the ordinary ones, so it would still cover the active one.
+  // Behind a topmost window, such as the list of Alt+Tab, it could become topmost again.
+  if ((::GetWindowLongPtrW(active, GWL_EXSTYLE) & WS_EX_TOPMOST) == 0)
+    ::SetWindowPos(native, active, 0, 0, 0, 0, kOnlyTheOrder);
+}
+
 void draw_while_dragged(GLFWwindow* window, DrawWindow draw) {
   ::SetWindowSubclass(glfwGetWin32Window(window), on_drag_message,
                       reinterpret_cast<UINT_PTR>(window), reinterpret_cast<DWORD_PTR>(draw));
