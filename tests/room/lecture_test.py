@@ -61,6 +61,15 @@ class Lecture(unittest.TestCase):
         self.on_wall("How many of these answers")
         self.on_wall("0 of 3 have voted")
 
+    def test_space_turns_the_page_and_in_free_play_starts_time(self):
+        for order in ("scene 1", "press 0", "space"):
+            self.room.order(order)
+        self.on_wall("What happens first?")
+        for order in ("type crash n5", "enter", "space"):
+            self.room.order(order)
+        until(lambda: "candidate" in self.room.wall() or "leader of" in self.room.wall())
+        self.assertIn("The script waits here", self.room.desk()["notes"])
+
     def test_the_desk_shows_what_the_press_after_the_code_shows(self):
         def placed_words(part):
             return re.findall(r"<text[^>]*>[^<]*", self.room.desk()[part])

@@ -8,11 +8,13 @@
 #include <tuple>
 
 #include "app/classroom/network/server.h"
+#include "app/explaining/explain/first_start.h"
 #include "app/front_ends/web/class_state.h"
 #include "app/front_ends/window/features/draw_logs/setting_up.h"
 #include "app/front_ends/window/features/lectures/actions.h"
 #include "app/front_ends/window/features/lectures/audience.h"
 #include "app/front_ends/window/features/lectures/classroom.h"
+#include "app/front_ends/window/features/lectures/hall_actions.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/lessons/learning.h"
@@ -369,6 +371,32 @@ TEST(RoomKeys, BelongToNoOtherAction) {
       EXPECT_TRUE(row.action == action || row.control || row.code != info(action).code)
           << row.action.name;
   }
+}
+
+// A browser's page and `--room` both begin in this way.
+TEST_F(RoomInWindow, AStartWithoutALectureOffersTheLecturesAlsoAfterAReload) {
+  h.app().files().begin(*explain::start_new_run());
+  h.app().begin_first_start(false);
+  ASSERT_TRUE(start_in_room(h.app(), "127.0.0.1:0"));
+  ASSERT_TRUE(until([&] { return host().report() != nullptr; }));
+  web::restore_class(h.app(), web::class_state(h.app()));
+  h.frame(2);
+  EXPECT_TRUE(h.has("welcome.lecture:lecture"));
+  picture("lectures");
+  h.key(key::kEscape);
+  h.key(key::kEscape);
+  EXPECT_FALSE(h.state().welcome_open);
+  h.key(key::kF2);
+  ASSERT_TRUE(h.click("welcome.lecture:lecture")) << h.state().notice;
+  h.frame(2);
+  EXPECT_EQ(host().screen(), host::Screen::kJoin);
+  picture("code");
+  h.key(key::kSpace);
+  EXPECT_EQ(host().screen(), host::Screen::kLecture);
+  h.key(key::kSpace);
+  EXPECT_EQ(h.app().part<Lecture>().now()->place().scene, 1U);
+  h.key(key::kF2);
+  EXPECT_TRUE(h.has("detour.words"));
 }
 
 TEST_F(RoomInWindow, AWrongKeyOrAddressIsExplained) {

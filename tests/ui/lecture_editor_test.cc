@@ -372,6 +372,83 @@ TEST_F(OwnLecture, LeadsToARunAndItsStoryAndBack) {
   EXPECT_EQ(editor().draft().scenes()[2].facts->kind, own_lecture::SceneFacts::Kind::kStory);
 }
 
+TEST_F(OwnLecture, TheSlidesOfAShippedLessonAreEditedOnACopyAndTaughtWithTheirOwnNotes) {
+  const std::string lesson = lesson::shipped_file("01-first-election.md");
+  const std::string shipped = *files::read_file(lesson, lesson::kMaxLessonBytes);
+  edit("6 01-first-election.md omit 7\n");
+  click("editor.edit_slides");
+  click("way_back.return");
+  EXPECT_EQ(editor().file().text(), "6 01-first-election.md omit 7\n") << "nothing was edited";
+
+  click("editor.step:6");
+  click("editor.edit_slides");
+  EXPECT_EQ(w_.app().part<Storytelling>().step(), 5U);
+  click("story.for:Notes");
+  click("story.slide_notes:2");
+  h().type("Zebra");
+  click("way_back.return");
+  ASSERT_TRUE(editor().is_shown());
+  EXPECT_FALSE(w_.app().part<Storytelling>().file().would_be_lost());
+  click("editor.undo");
+  EXPECT_EQ(editor().file().text(), "6 01-first-election.md omit 7\n");
+  w_.app().perform(action::kRedo);
+  click("editor.save");
+  EXPECT_EQ(read("a.playlist"), "6  first-election.md omit 7\n") << w_.state().notice;
+  EXPECT_EQ(*files::read_file(lesson, lesson::kMaxLessonBytes), shipped);
+
+  click("editor.teach");
+  Lecture& lecture = w_.app().part<Lecture>();
+  std::vector<story::SceneKind> with_note;
+  for (std::size_t press = 0; press < lecture.now()->script().presses.size(); ++press) {
+    ASSERT_TRUE(lecture.go_to(0, press));
+    h().frame(2);
+    if (h().draws("Zebra")) with_note.push_back(lecture.now()->press().kind());
+  }
+  EXPECT_EQ(with_note, std::vector{story::SceneKind::kQuestion});
+}
+
+TEST_F(OwnLecture, ItsOwnLessonIsEditedInPlaceAndKeepsItsOmittedSteps) {
+  write("s.md", own_story());
+  edit("1 A\n7 s.md omit 3\n");
+  click("editor.scene:2");
+  h().key(key::k1 + 3, true);
+  h().frame(2);
+  Storytelling& story = w_.app().part<Storytelling>();
+  ASSERT_TRUE(w_.state().shown.has(Show::kStory));
+  ASSERT_EQ(story.document()->title(), "Outage");
+  const std::string longer = own_story("## New\n\nMore.");
+  ASSERT_TRUE(story.edit([&](story::Document& one) { return one.set_text(longer); }));
+  click("way_back.return");
+  EXPECT_EQ(read("s.md"), longer);
+  EXPECT_EQ(editor().file().text(), "1 A\n7  s.md omit 4\n");
+
+  // A file that another program has changed meanwhile is not replaced.
+  click("editor.edit_slides");
+  write("s.md", own_story("Theirs."));
+  fill("story.step_title", "Mine");
+  click("way_back.return");
+  EXPECT_EQ(read("s.md"), own_story("Theirs."));
+  EXPECT_EQ(editor().draft().scenes()[1].facts->steps.at(0).title, "Mine");
+}
+
+TEST_F(OwnLecture, StorysKeyOpensTheChosenRunAlsoBesideAnUnsavedStory) {
+  write("s.md", own_story());
+  write("r.scenario", "nodes 3\ncampaign n2\nuntil converged\ncrash n2\ntick 30\n");
+  edit("1 A\n2 s.md\n3 r.scenario\n");
+  h().key(key::k1 + 3, true);
+  EXPECT_TRUE(editor().is_shown());
+  EXPECT_EQ(w_.state().notice, "A slide of your own is edited here, and not in Story");
+  Storytelling& story = w_.app().part<Storytelling>();
+  ASSERT_TRUE(story.open(path("s.md")));
+  ASSERT_TRUE(story.edit([](story::Document& one) { return one.set_text(own_story("More.")); }));
+  click("editor.scene:3");
+  h().key(key::k1 + 3, true);
+  h().frame(2);
+  EXPECT_NE(story.start(), nullptr) << w_.state().notice;
+  EXPECT_EQ(h().view().nodes.size(), 3U);
+  EXPECT_TRUE(h().has("way_back.add"));
+}
+
 TEST_F(OwnLecture, AsksBeforeItLosesAnythingAndSurvivesAKill) {
   edit("1 A\n");
   fill("editor.add_current", "Mine");

@@ -246,6 +246,14 @@ class InChromium(unittest.TestCase):
         self.user.wait("raftarium.state().nodes[1].status === 'down'")
         ann.picture("at-home")
 
+    def test_space_goes_on_at_the_desk_also_after_a_click(self):
+        room = self.room("lecture")
+        notes = Tab(self.user, f"{room.address}desk#{room.key}", 1280, 800, touch=False)
+        notes.tap("[data-order='scene 2']")
+        until(lambda: "A replicated state machine" in room.wall())
+        self.user.press(" ", until_drawn=False)
+        until(lambda: "Which failures Raft survives" in room.wall())
+
     def test_a_reload_keeps_the_lecturers_slide_and_the_votes(self):
         for name in (STORED_LECTURE, "1", "tests/room/two-questions.md"):
             with self.subTest(name):
@@ -297,6 +305,9 @@ class InChromium(unittest.TestCase):
         phone.wait(lambda state: state["slide"]["lecture"])
         self.user.rest()
         lecturer.picture("in-browser")
+        self.user.wait("raftarium.places()['welcome.lecture:lecture']")
+        for key in ("Escape", "Escape"):
+            self.user.press(key)
         self.user.press("o")
         phone.wait(lambda state: state["slide"]["game"])
         self.assertEqual((phone.act("take over"), phone.act("crash n5")), (200, 200))

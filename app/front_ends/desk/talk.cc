@@ -146,6 +146,9 @@ Status Talk::order_room(const std::string& order, host::Host& host) {
 }
 
 Status Talk::carry_out(const std::string& order, host::Host& host) {
+  // As in the window, Space and Enter turn the page. In free play, Space starts and stops time.
+  if (order == "space") return carry_out(lecture_.improvises() ? "play" : "next", host);
+  if (order == "enter") return lecture_.improvises() ? ok() : carry_out("next", host);
   if (order == "next" || order == "back" || order == "end" || number_after("scene ", order) ||
       number_after("press ", order))
     return turn(order, host);

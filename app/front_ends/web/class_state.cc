@@ -95,7 +95,7 @@ void restore_class(ui::App& app, const std::string& state) {
   lecture.start_clock(std::chrono::seconds(seconds));
   if (!notes) shown.close(ui::Show::kNotes);
   if (demo) shown.open(ui::Show::kDemo);
-  app.state().welcome_open = false;
+  if (lecture.now() != nullptr) app.state().welcome_open = false;
   app.state().own<ui::HallState>().black = black;
 }
 

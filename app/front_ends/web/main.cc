@@ -443,7 +443,7 @@ EMSCRIPTEN_KEEPALIVE const char* web_open_puzzle(const char* kept) {
 
 EMSCRIPTEN_KEEPALIVE const char* web_open_room(const char* address) {
   window->frame.heard();
-  return web::answer(window->app.part<ui::Classroom>().open(address));
+  return web::answer(ui::start_in_room(window->app, address));
 }
 
 EMSCRIPTEN_KEEPALIVE const char* web_kept() { return web::answer(web::kept_run()); }

@@ -87,6 +87,29 @@ void toggle_step_number(std::vector<std::size_t>& steps, std::size_t number) {
   std::sort(steps.begin(), steps.end());
 }
 
+// Returns the numbers that these steps have in the edited lesson. A step whose title has changed
+// keeps its number, unless steps were added or removed.
+std::vector<std::size_t> renumbered(const std::vector<std::size_t>& numbers, const SceneFacts& old,
+                                    const SceneFacts& edited) {
+  std::vector<std::size_t> moved;
+  for (const std::size_t number : numbers) {
+    if (number == 0 || number > old.steps.size()) continue;
+    const auto has_title = [&](const SceneFacts::Step& step) {
+      return step.title == old.steps[number - 1].title;
+    };
+    auto same_before = std::count_if(
+        old.steps.begin(), old.steps.begin() + static_cast<std::ptrdiff_t>(number - 1), has_title);
+    std::size_t found = old.steps.size() == edited.steps.size() ? number : 0;
+    for (std::size_t i = 0; i < edited.steps.size(); ++i) {
+      if (has_title(edited.steps[i]) && same_before-- == 0) found = i + 1;
+    }
+    if (found != 0) moved.push_back(found);
+  }
+  std::sort(moved.begin(), moved.end());
+  moved.erase(std::unique(moved.begin(), moved.end()), moved.end());
+  return moved;
+}
+
 std::uint64_t paced_minutes(const DraftScene& one) {
   if (one.pace_weight == 0) return one.scene.minutes;
   const std::uint64_t weight = kept_parts(one.scene, *one.facts).weight();
@@ -275,6 +298,21 @@ std::optional<std::size_t> LectureDraft::supply(const std::string& path) {
     supplied = i;
   }
   return supplied;
+}
+
+void LectureDraft::follow_lesson(const std::string& old, const std::string& edited) {
+  for (DraftScene& one : scenes_) {
+    if (one.facts->path != old) continue;
+    const std::shared_ptr<const SceneFacts> before = std::exchange(one.facts, nullptr);
+    if (edited != old) one.scene.file = edited;
+    find_file(one);
+    // A lesson with errors has no steps, but it will have them again.
+    if (before->steps.empty() || one.facts->steps.empty()) continue;
+    const std::vector<std::size_t> first = renumbered({one.scene.step}, *before, *one.facts);
+    one.scene.step = first.empty() ? std::min(one.scene.step, one.facts->steps.size()) : first[0];
+    one.scene.omitted = renumbered(one.scene.omitted, *before, *one.facts);
+    one.scene.unasked = renumbered(one.scene.unasked, *before, *one.facts);
+  }
 }
 
 void LectureDraft::remove(std::size_t scene) {

@@ -54,6 +54,9 @@ class LectureDraft {
   Status insert(std::size_t place, const std::string& file, std::string_view title = "");
   // Gives the file to the scenes that miss a file of its name. Returns the last of them.
   std::optional<std::size_t> supply(const std::string& path);
+  // Gives the scenes that play the lesson `old` its edited version, which may be the same file. The
+  // steps that they leave out are found again by their titles. Call it before refresh().
+  void follow_lesson(const std::string& old, const std::string& edited);
   // Turns the lines that are not understood into comments.
   void comment_out_unknown();
 

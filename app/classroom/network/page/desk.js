@@ -57,18 +57,22 @@ const startDesk = async () => {
   /** @type {Record<string, string>} */
   const orders = {
     PageDown: 'next', ArrowRight: 'next', ArrowDown: 'next', PageUp: 'back', ArrowLeft: 'back', ArrowUp: 'back', '.': 'black', b: 'black', B: 'black',
-    j: 'code', q: 'again', z: 'gremlins', o: 'hand-over', Escape: 'cancel-home',
+    j: 'code', q: 'again', z: 'gremlins', o: 'hand-over', Escape: 'cancel-home', ' ': 'space', Enter: 'enter',
   };
   addEventListener('keydown', (event) => {
     // A remote sends F5, and a reload would end the wall's full screen.
     if (event.key === 'F5' && desk?.plays) event.preventDefault();
     if (!orders[event.key] || event.ctrlKey || event.metaKey || event.altKey) return;
+    // These two press the button or link that Tab has reached.
+    if ((event.key === ' ' || event.key === 'Enter') && document.activeElement !== document.body) return;
     event.preventDefault();
     if (!event.repeat) give(orders[event.key]);
   });
   addEventListener('click', (event) => {
     const button = event.target instanceof Element ? event.target.closest('[data-order]:not([aria-disabled])') : null;
     if (button) give(button.getAttribute('data-order') ?? '');
+    // After a click with the mouse, Space must go on, and not press that button again.
+    if (event.detail > 0 && document.activeElement instanceof HTMLElement) document.activeElement.blur();
   });
   addEventListener('pointerdown', (event) => { pressed = event.button === 0; });
   for (const end of ['pointerup', 'pointercancel', 'blur']) {

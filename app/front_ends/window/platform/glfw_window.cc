@@ -15,6 +15,7 @@
 #include "app/front_ends/window/features/draw_logs/setting_up.h"
 #include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
+#include "app/front_ends/window/features/lectures/hall_actions.h"
 #include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lessons/learning.h"
 #include "app/front_ends/window/features/own_core/core_checking.h"
@@ -525,7 +526,7 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
     app.begin_first_start(bare);
   }
   if (!options.room.empty()) {
-    const Status opened = app.part<Classroom>().open(options.room);
+    const Status opened = start_in_room(app, options.room);
     if (!opened) return fail("--room: " + opened.error().message);
   }
   if (!kept.remarks.empty()) app.state().notice = kept.remarks.front();

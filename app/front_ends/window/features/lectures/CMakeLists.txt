@@ -16,6 +16,7 @@ target_sources(ui PRIVATE
   editor/lecture_editor.cc
   editor/lecture_file.cc
   editor/parts.cc
+  editor/scene_in_story.cc
   editor/scene_list.cc
   editor/screen.cc
   editor/time_bar.cc

@@ -19,6 +19,7 @@
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/sharing/actions.h"
 #include "app/front_ends/window/features/sharing/exporting.h"
+#include "app/front_ends/window/features/story/actions.h"
 #include "app/front_ends/window/features/story/storytelling.h"
 #include "app/front_ends/window/state/recent.h"
 #include "app/front_ends/window/widgets/key_names.h"
@@ -174,6 +175,10 @@ class LecturesFeature final : public Feature {
       };
     } else if (action == action::kLessons && offers_detours(app_)) {
       effect = {.act = toggle_detours};
+    } else if (action == action::kLessons && state_.shown.has(Show::kDemo) &&
+               lecture_.now() == nullptr) {
+      // The list of lessons has no place beside the class picture.
+      effect = {.act = offer_lectures};
     } else if (action == action::kExport && lecture_.playlist() != nullptr) {
       effect.act = [](Common& app) {
         ask_what_to_export(app, app.part<Lecture>().playlist()->file);
@@ -184,6 +189,8 @@ class LecturesFeature final : public Feature {
     if (action == action::kSaveAs) effect = in_editor<action::kSaveAs>();
     if (action == action::kUndo) effect = in_editor<action::kUndo>();
     if (action == action::kRedo) effect = in_editor<action::kRedo>();
+    if (action == action::kStoryMode || action == action::kMakeLesson)
+      effect = in_editor<action::kStoryMode>();
   }
 
   std::optional<Status> open(const Opening& opening) override {

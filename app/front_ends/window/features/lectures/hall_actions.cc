@@ -2,9 +2,12 @@
 
 #include <algorithm>
 
+#include "app/explaining/explain/first_start.h"
 #include "app/front_ends/window/common/common.h"
 #include "app/front_ends/window/features/lectures/actions.h"
 #include "app/front_ends/window/features/lectures/audience.h"
+#include "app/front_ends/window/features/lectures/classroom.h"
+#include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
 #include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/widgets/keys.h"
@@ -98,6 +101,25 @@ bool offers_detours(Common& app) {
   return (shown.has(Show::kNotes) || shown.has(Show::kDemo)) && !state.welcome_open &&
          !shown.hides_run() && !shown.has_list() && !shown.has(Show::kComparison) &&
          !shown.has(Show::kProof) && app.part<Lecture>().now() != nullptr;
+}
+
+bool shows_untouched_run(Common& app) {
+  const UiState& state = app.state();
+  const sim::ClusterConfig& config = app.session().cluster().config();
+  const bool has_source = !state.file.empty() || !state.opened.empty() || !config.boots.empty() ||
+                          !state.kept.folder.empty() || config.program != nullptr;
+  return !has_source && !state.shown.has(Show::kLesson) && !state.shown.has(Show::kPuzzle) &&
+         !state.shown.has(Show::kLecture) && app.files().set_aside() == nullptr &&
+         app.playback().run().session() != nullptr && app.session().branches() == 1 &&
+         explain::has_only_settings(app.session());
+}
+
+void offer_lectures(Common& app) { app.part<LectureEditor>().lectures_wanted.send(); }
+
+Status start_in_room(Common& app, const std::string& where) {
+  RAFT_TRY(app.part<Classroom>().open(where));
+  if (shows_untouched_run(app)) offer_lectures(app);
+  return ok();
 }
 
 void toggle_detours(Common& app) {

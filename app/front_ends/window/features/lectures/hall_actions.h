@@ -4,6 +4,8 @@
 
 #include <string>
 
+#include "raft/result.h"
+
 namespace ui {
 
 class Common;
@@ -28,5 +30,13 @@ void toggle_detours(Common& app);
 // Call once per frame. It ends the reply, the pointer's mark and the black screen when they are
 // due.
 void pass_hall_time(Common& app, double seconds);
+
+// True for a new run of the built-in core in which only time has passed.
+bool shows_untouched_run(Common& app);
+// Opens "Teach a class".
+void offer_lectures(Common& app);
+// Opens the room that the program was started with. If it was started with nothing to show, it
+// offers the lectures.
+Status start_in_room(Common& app, const std::string& where);
 
 }  // namespace ui

@@ -3,6 +3,7 @@
 #include "app/front_ends/window/common/common.h"
 #include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
+#include "app/front_ends/window/features/lectures/hall_actions.h"
 #include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 
@@ -35,8 +36,6 @@ void carry_out(const OpenRoom& ask, Common& app) {
 
 void carry_out(const GiveHome& ask, Common& app) { app.part<Classroom>().give_home(ask.minutes); }
 
-void carry_out(const BackToLectures& /*ask*/, Common& app) {
-  app.part<LectureEditor>().lectures_wanted.send();
-}
+void carry_out(const BackToLectures& /*ask*/, Common& app) { offer_lectures(app); }
 
 }  // namespace ui

@@ -4,6 +4,7 @@
 
 #include "app/front_ends/window/features/lectures/editor/screen.h"
 #include "app/front_ends/window/features/lectures/requests.h"
+#include "app/front_ends/window/features/story/actions.h"
 #include "app/support/files/text_file.h"
 
 namespace ui::lecture_screen {
@@ -115,7 +116,7 @@ void add_presses_of_run(PanelContext& c, LectureEditor& editor, Column& column,
   if (preview == nullptr || !preview->problem().empty()) return;
   if (files::ending_of(one.scene.file) == ".raftrec")
     column.flow({piece::button("editor.make_story", {.label = tr("Make a story")},
-                               c.sends(EditLecture{LectureEdit::kMakeStory}))});
+                               c.sends(EditLecture{LectureEdit::kOpenInStory}))});
   column.gap(Gap::kMedium);
   // A long run has only one picture, which is none of its presses.
   if (preview->size() < 2) return;
@@ -132,28 +133,19 @@ void add_presses_of_run(PanelContext& c, LectureEditor& editor, Column& column,
   });
 }
 
-std::size_t previewed_step(const LectureView& view, const DraftScene& one) {
-  if (one.facts->steps.empty()) return view.step.value_or(SIZE_MAX);
-  std::size_t first = 0;
-  while (first + 1 < one.facts->steps.size() && !own_lecture::shows_step(one.scene, first)) ++first;
-  return view.step.value_or(first);
-}
-
 void draw_scene_preview(LectureEditor& editor, Surface& s, const scene::Box& box,
                         const DraftScene& one) {
   const own_lecture::ScenePreview* preview = editor.preview_of(one);
   const std::string problem = editor.problem_of(one);
-  const presenting::Sight* sight = preview == nullptr || !problem.empty()
-                                       ? nullptr
-                                       : preview->of_step(previewed_step(editor.view, one));
+  const presenting::Sight* sight =
+      preview == nullptr || !problem.empty() ? nullptr : preview->of_step(editor.previewed_step());
   draw_small_sight(s, box, 8, sight);
   if (sight != nullptr || preview == nullptr) return;
   Column column(s, {box.x + 16, box.y + 16}, box.w - 32);
   s.list().push_clip(box);
   std::string none = one.facts->steps.empty() ? tr("This run is too long for a preview.")
                                               : tr("This step has no preview.");
-  if (!one.facts->steps.empty() &&
-      !own_lecture::shows_step(one.scene, previewed_step(editor.view, one)))
+  if (!one.facts->steps.empty() && !own_lecture::shows_step(one.scene, editor.previewed_step()))
     none = tr("This step is left out. It runs unseen.");
   column.text(problem.empty() ? none : problem,
               colored(soft_text(s), problem.empty() ? s.t().ink2 : s.t().danger));
@@ -168,21 +160,26 @@ void draw_chosen_scene(PanelContext& c, LectureEditor& editor, scene::Box box) {
   const std::size_t steps = one.facts->steps.size();
   {
     const float width = box.w - 2 * kRim,
-                height = std::clamp(0.6F * (c.layout.h - box.y - 280), 24.0F,
+                height = std::clamp(0.6F * (c.layout.h - box.y - 320), 24.0F,
                                     std::max(24.0F, width * 9 / 16));
     const scene::Box picture{kRim + (width - height * 16 / 9) / 2, kHeadingHeight + 2,
                              height * 16 / 9, height};
-    Pane head(c.gui, "###editor.chosen", cut_top(box, picture.bottom() + (steps > 0 ? 48 : 4)),
+    const float below = picture.bottom() + (files::names_lesson(one.scene.file) ? 40 : 0);
+    Pane head(c.gui, "###editor.chosen", cut_top(box, below + (steps > 0 ? 44 : 4)),
               c.gui.theme->canvas);
     draw_scene_head(c, editor, head, one);
     draw_scene_preview(editor, head, picture, one);
+    if (below > picture.bottom() &&
+        button(head, "editor.edit_slides", {kRim, below - 32, width, 32},
+               {.label = tr("Edit these slides"),
+                .tip = {tr("Change their words, questions and notes in Story"),
+                        key_of(info(action::kStoryMode))}}))
+      c.out.emplace_back(EditLecture{LectureEdit::kOpenInStory});
     scene::Style style = strong_text(head);
-    if (steps > 0)
-      put_line(head, kRim, picture.bottom() + 28, tr("Show these steps"), width / 2, style);
+    if (steps > 0) put_line(head, kRim, below + 26, tr("Show these steps"), width / 2, style);
     style.anchor = scene::Anchor::kEnd;
     if (own_lecture::kept_parts({}, *one.facts).asked > 0)
-      put_line(head, kRim + width - 12, picture.bottom() + 28, tr("Ask the class"), width / 2 - 16,
-               style);
+      put_line(head, kRim + width - 12, below + 26, tr("Ask the class"), width / 2 - 16, style);
   }
   Pane s(c.gui, "###editor.steps", box, c.gui.theme->canvas, true);
   if (editor.view.reveals > 0) ImGui::SetScrollY(0);
@@ -196,7 +193,7 @@ void draw_chosen_scene(PanelContext& c, LectureEditor& editor, scene::Box box) {
     }
     return column.scroll_if_needed();
   }
-  const std::size_t previewed = previewed_step(editor.view, one);
+  const std::size_t previewed = editor.previewed_step();
   float y = 2;
   for (std::size_t i = 0; i < steps; ++i) y += draw_step_row(c, editor, s, y, i, i == previewed);
   s.content(y + 2);

@@ -8,6 +8,7 @@
 #include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/features/lectures/requests.h"
 #include "app/front_ends/window/features/sharing/exporting.h"
+#include "app/front_ends/window/features/story/actions.h"
 #include "app/front_ends/window/features/story/storytelling.h"
 #include "app/front_ends/window/state/file_dialog.h"
 #include "app/front_ends/window/state/files.h"
@@ -35,6 +36,7 @@ void LectureEditor::show() {
   waits_ = false;
   wants_picture_ = false;
   view = {.origin = view.origin, .reveals = 2};
+  if (!in_story_.path.empty()) show_error(parts_.state, take_edited_slides());
   file_.refresh();
 }
 
@@ -57,22 +59,6 @@ void LectureEditor::play_new_run() {
     parts_.state.shown.open(Show::kWatch);
     waits_ = true;
     return ok();
-  });
-}
-
-void LectureEditor::make_story() {
-  if (draft().scenes().empty() || !may_show(parts_.state, Show::kStory)) return;
-  const std::string path = draft().scenes()[chosen()].facts->path;
-  const auto tell = [this]() -> Status {
-    parts_.story.enter();
-    waits_ = true;
-    return ok();
-  };
-  if (path == added_.file && has_added_run()) return show_error(parts_.state, tell());
-  parts_.files.leave([this, path, tell]() -> Status {
-    RAFT_TRY(parts_.files.open_recording(path, session::AtEnd{}));
-    parts_.state.file.clear();  // Ctrl+S must not change the lecture's copy
-    return tell();
   });
 }
 
@@ -109,6 +95,7 @@ void LectureEditor::open(const std::string& playlist) {
       note_own_lecture(parts_.state, playlist);
     }
     view.origin = origin;
+    in_story_ = {};
     show();
     return ok();
   });
@@ -130,6 +117,14 @@ std::string LectureEditor::problem_of(const DraftScene& one) const {
   return preview == nullptr ? one.facts->problem : preview->problem();
 }
 
+std::size_t LectureEditor::previewed_step() const {
+  const DraftScene& one = draft().scenes()[chosen()];
+  if (one.facts->steps.empty()) return view.step.value_or(SIZE_MAX);
+  std::size_t first = 0;
+  while (first + 1 < one.facts->steps.size() && !own_lecture::shows_step(one.scene, first)) ++first;
+  return view.step.value_or(first);
+}
+
 const DraftScene* LectureEditor::next_without_preview() const {
   const std::vector<DraftScene>& scenes = draft().scenes();
   for (std::size_t i = 0; i < scenes.size(); ++i) {
@@ -145,6 +140,7 @@ bool LectureEditor::busy() const {
 
 void LectureEditor::follow() {
   forgive_saved_run();
+  if (parts_.story.document() != in_story_.document) in_story_ = {};
   // A browser does not report that its picker was cancelled.
   if (!kInBrowser && parts_.state.dialog.open == Dialog::kNone) wants_picture_ = false;
   if (view.names_scene && parts_.state.dialog.open == Dialog::kNone)
@@ -218,16 +214,22 @@ Status LectureEditor::add_file(std::string path, LectureFile::Version& next) {
   return ok();
 }
 
+// Writes Story's text into a holding folder, and returns the path.
+Result<std::string> LectureEditor::hold_story() {
+  TextWork& told = parts_.story.file();
+  told.catch_up();
+  RAFT_TRY_ASSIGN(const std::string folder, file_.make_holding_folder());
+  const std::string path = folder + "/" + stem_of_title(told.name(), "story") + ".md";
+  RAFT_TRY(own_lecture::copy_story_parts(folder, told.text(), parts_.story.document()->file()));
+  RAFT_TRY(story::save(path, told.text(), parts_.story.document()->images()));
+  return path;
+}
+
 Status LectureEditor::add_current_run() {
   if (parts_.story.start() != nullptr)
     return Error{Code::kUnavailable, tr("Draft the slides first")};
   if (parts_.state.shown.has(Show::kStory)) {
-    TextWork& told = parts_.story.file();
-    told.catch_up();
-    RAFT_TRY_ASSIGN(const std::string folder, file_.make_holding_folder());
-    const std::string path = folder + "/" + stem_of_title(told.name(), "story") + ".md";
-    RAFT_TRY(own_lecture::copy_story_parts(folder, told.text(), parts_.story.document()->file()));
-    RAFT_TRY(story::save(path, told.text(), parts_.story.document()->images()));
+    RAFT_TRY_ASSIGN(const std::string path, hold_story());
     return add(path);
   }
   if (std::string why = parts_.playback.run().why_not(Needs::kSaving); !why.empty())
@@ -347,9 +349,8 @@ Status LectureEditor::dispatch(const EditLecture& request) {
     case kPlayRun:
       play_new_run();
       return ok();
-    case kMakeStory:
-      make_story();
-      return ok();
+    case kOpenInStory:
+      return open_in_story();
     case kHideBar:
       waits_ = false;
       return ok();
@@ -405,6 +406,7 @@ void LectureEditor::take_files(std::vector<std::string> paths) {
 void LectureEditor::perform(Action action) {
   wants_picture_ = false;
   parts_.state.notice.clear();
+  if (action == action::kStoryMode) return carry_out({LectureEdit::kOpenInStory});
   if (action == action::kSave) return file_.save_again();
   if (action == action::kSaveAs) return file_.save_under_another_name();
   action == action::kUndo ? file_.undo() : file_.redo();

@@ -15,6 +15,10 @@
 #include "app/front_ends/window/features/lectures/requests.h"
 #include "app/teaching/own_lecture/scene_preview.h"
 
+namespace story {
+class Document;
+}  // namespace story
+
 namespace ui {
 
 class Exporting;
@@ -29,8 +33,8 @@ enum class LectureEdit : std::uint8_t {
   kResume,  // shows the lecture that the editor has
   kTeach,
   kSlides,
-  kPlayRun,    // leaves the editor for a new run, with a bar that leads back
-  kMakeStory,  // likewise, for a story of the chosen run
+  kPlayRun,      // leaves the editor for a new run, with a bar that leads back
+  kOpenInStory,  // likewise, for the chosen scene's slides, or a story of its run
   kHideBar,
   kAddCurrentRun,
   kAskForRun,
@@ -95,16 +99,23 @@ class LectureEditor {
   void hide();
   // True while the user is elsewhere, and a bar leads back to the editor.
   bool waits() const;
+  // The lesson whose slides Story edits for this lecture, or an empty string.
+  const std::string& lesson_in_story() const { return in_story_.path; }
+  // True if the edited slides will replace their own file. Otherwise the lecture gets a copy.
+  bool edits_in_place() const;
   // Call once per frame. It makes at most one preview, and returns to the editor after Teach.
   void follow();
   bool busy() const;
+
+  // The step of the chosen scene that the preview shows. REQUIRES: there is a scene.
+  std::size_t previewed_step() const;
 
   // Errors appear as a notice.
   void carry_out(const EditLecture& request);
   // Opens a playlist, if there is one among them. Otherwise each file becomes a scene, in the order
   // of their names.
   void take_files(std::vector<std::string> paths);
-  // Save, Save as, Undo or Redo. While the editor is shown, they work on its lecture.
+  // Save, Save as, Undo, Redo or Story. While the editor is shown, they work on its lecture.
   void perform(Action action);
   // Handles the arrow keys and Delete.
   void take_keys();
@@ -131,7 +142,13 @@ class LectureEditor {
   Result<std::string> playlist_to_show();
   Status teach();
   void play_new_run();
-  void make_story();
+  Result<std::string> hold_story();
+  // --- scene_in_story.cc
+  Status open_in_story();
+  void edit_slides(const std::string& path);
+  void make_story(const std::string& path);
+  Status take_edited_slides();
+
   bool has_added_run() const;
   void forgive_saved_run();
   const own_lecture::DraftScene* next_without_preview() const;
@@ -146,6 +163,11 @@ class LectureEditor {
     std::string file{};
   };
   AddedRun added_;
+  struct InStory {
+    std::string path{};
+    const story::Document* document = nullptr;  // Story may replace it with another one
+  };
+  InStory in_story_;
   std::string taught_;    // the playlist that Teach has opened
   std::string typed_in_;  // the field that the last change came from
   std::list<own_lecture::ScenePreview> previews_;

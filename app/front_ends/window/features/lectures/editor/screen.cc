@@ -110,6 +110,13 @@ void draw_one_column(PanelContext& c, LectureEditor& editor, scene::Box rest) {
   if (tab == Tab::kSteps) draw_chosen_scene(c, editor, rest);
 }
 
+std::string what_is_edited(LectureEditor& editor) {
+  const std::string lecture = shown_name(editor.file().name());
+  if (editor.lesson_in_story().empty()) return tr("You are editing the lecture “{1}”", lecture);
+  return editor.edits_in_place() ? tr("These slides of “{1}” are saved when you go back", lecture)
+                                 : tr("You are editing a copy of these slides for “{1}”", lecture);
+}
+
 }  // namespace
 }  // namespace lecture_screen
 
@@ -120,18 +127,20 @@ void draw_way_back(PanelContext& c, LectureEditor& editor) {
                           LectureEdit what) {
     return piece::button(name, {.label = label, .kind = kind}, c.sends(EditLecture{what}));
   };
+  const bool has_slides = !editor.lesson_in_story().empty();
   draw_centred(s, 16, [&](Column& column) {
-    column.line({s.w() < 600 ? piece::none()
-                             : piece::text(tr("You are editing the lecture “{1}”",
-                                              shown_name(editor.file().name())),
-                                           column.type().body),
-                 piece::fill(),
-                 choice("way_back.add",
-                        c.state.shown.has(Show::kStory) ? tr("Add this story") : tr("Add this run"),
-                        ButtonKind::kPrimary, LectureEdit::kAddCurrentRun),
-                 choice("way_back.return", tr("Back to the editor"), ButtonKind::kPlain,
-                        LectureEdit::kResume),
-                 choice("way_back.hide", tr("Later"), ButtonKind::kQuiet, LectureEdit::kHideBar)});
+    column.line(
+        {s.w() < 600 ? piece::none()
+                     : piece::text(lecture_screen::what_is_edited(editor), column.type().body),
+         piece::fill(),
+         has_slides
+             ? piece::none()
+             : choice("way_back.add",
+                      c.state.shown.has(Show::kStory) ? tr("Add this story") : tr("Add this run"),
+                      ButtonKind::kPrimary, LectureEdit::kAddCurrentRun),
+         choice("way_back.return", tr("Back to the editor"),
+                has_slides ? ButtonKind::kPrimary : ButtonKind::kPlain, LectureEdit::kResume),
+         choice("way_back.hide", tr("Later"), ButtonKind::kQuiet, LectureEdit::kHideBar)});
   });
 }
 
