@@ -3,8 +3,10 @@
 
 #include <algorithm>
 #include <string>
+#include <utility>
 #include <vector>
 
+#include "app/explaining/explain/first_start.h"
 #include "app/front_ends/web/description.h"
 #include "app/front_ends/window/features/draw_logs/setting_up.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
@@ -23,7 +25,8 @@ namespace ui {
 namespace {
 
 struct Welcomed : Harness {
-  explicit Welcomed(float width = 1440, float height = 900) : Harness(started(), width, height) {
+  explicit Welcomed(float width = 1440, float height = 900, session::Session run = started())
+      : Harness(std::move(run), width, height) {
     app().begin_first_start();
     frame(2);
   }
@@ -157,11 +160,50 @@ TEST(Welcome, AClickOnTheLeaderCrashesItAndTheNextLeadsAfterASkip) {
   h.frame(2);
   EXPECT_EQ(h.view().node(first)->state, sim::NodeState::kDown);
   EXPECT_TRUE(h.has("menu:File"));
-  EXPECT_TRUE(h.frames_until(60 * 2, [&] { return h.state().skipping; }));
+  EXPECT_TRUE(h.frames_until(60 * 6, [&] { return h.state().skipping; }));
   EXPECT_TRUE(h.frames_until(60 * 6, [&] { return h.view().leader.value != 0; }));
   h.frame(2);
   EXPECT_FALSE(h.state().skipping);
   EXPECT_FALSE(h.app().files().unsaved());
+}
+
+TEST(Welcome, TryItShowsTheFirstElectionAndTheFirstWriteGoesToTheLeader) {
+  Welcomed h(1280, 720, *explain::start_new_run());
+  ASSERT_TRUE(h.click("welcome.play"));
+  for (const sim::NodeView& node : h.view().nodes) EXPECT_EQ(node.term.value, 0U);
+  const auto campaigns = [&] { return h.view().nodes[0].role == sim::RoleName::kCandidate; };
+  ASSERT_TRUE(h.frames_until(60 * 4, campaigns));
+  EXPECT_FALSE(h.state().skipping);
+  ASSERT_TRUE(h.frames_until(60 * 6, [&] { return h.view().leader != raft::kNoNode; }));
+  EXPECT_FALSE(h.app().files().unsaved());
+  ASSERT_TRUE(h.click("quick.write"));
+  EXPECT_TRUE(
+      h.frames_until(60 * 20, [&] { return h.view().requests[0].outcome == sim::Outcome::kOk; }));
+  EXPECT_EQ(h.view().requests[0].attempts, 1U);
+
+  // Now the run is the user's own.
+  h.key(key::kF1);
+  ASSERT_TRUE(h.click("welcome.play"));
+  EXPECT_EQ(h.view().requests.size(), 1U);
+}
+
+TEST(FastForward, WaitsFiveSecondsAfterACommandInWatchAndOnTheWall) {
+  for (const bool wall : {false, true}) {
+    Harness h(*explain::start_new_run(), 1280, 720);
+    h.app().begin_first_start(false);
+    if (wall) h.key(key::kF11);
+    const raft::NodeId leader = h.view().leader;
+    const auto cut_off_for = [&](int frames) {
+      h.app().commands().run({"partition {n" + std::to_string(leader.value) + "}"});
+      h.state().playing = true;
+      return h.frames_until(frames, [&] { return h.state().skipping; });
+    };
+    EXPECT_FALSE(cut_off_for(60 * 5 - 5)) << wall;
+    h.app().commands().run({"heal", "tick 25"});
+    EXPECT_EQ(h.view().node(leader)->term.value, 1U) << wall;
+    EXPECT_EQ(h.view().leader, leader) << wall;
+    EXPECT_TRUE(cut_off_for(60 * 5 + 30)) << wall;
+  }
 }
 
 TEST(Welcome, TheLinksLeadToFigure7AFileAndChinese) {

@@ -36,6 +36,17 @@ Result<session::Session> start_run_from(const std::string& folder, const session
   return with_calm_network(session::boot_folder(folder, config, target, core));
 }
 
+Result<session::Session> start_run_to_try(sim::ClusterConfig config) {
+  constexpr int kMostSeeds = 50;
+  for (int tried = 0; tried < kMostSeeds; ++tried, ++config.seed) {
+    RAFT_TRY_ASSIGN(session::Session trial, start_new_run(config));
+    play_first_election(trial);
+    const sim::NodeView& first = trial.view().nodes.front();
+    if (trial.view().leader == first.id && first.term == raft::Term{1}) break;
+  }
+  return start_new_run(std::move(config));
+}
+
 bool has_only_settings(const session::Session& session) {
   const session::RecordedCommand* first = session.command_at(1);
   const auto* network = first != nullptr ? first->as<sim::SetNetwork>() : nullptr;

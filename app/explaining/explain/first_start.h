@@ -14,6 +14,9 @@ Result<session::Session> start_new_run(sim::ClusterConfig config = {});
 // moment of the run with the default network and timeout, so it keeps those.
 Result<session::Session> start_run_from(const std::string& folder, const session::Target& target,
                                         const std::string& core);
+// Starts a new run whose first election n1 wins, by trying the seeds from config.seed on. A new
+// client asks n1 first, so its first write then goes straight to the leader.
+Result<session::Session> start_run_to_try(sim::ClusterConfig config);
 // True if the run has that first command, and no other command or mark.
 bool has_only_settings(const session::Session& session);
 

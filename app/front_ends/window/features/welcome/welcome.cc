@@ -4,11 +4,13 @@
 #include <cstddef>
 #include <utility>
 
+#include "app/explaining/explain/first_start.h"
 #include "app/front_ends/window/common/common.h"
 #include "app/front_ends/window/features/draw_logs/actions.h"
 #include "app/front_ends/window/features/draw_logs/setting_up.h"
 #include "app/front_ends/window/features/lectures/actions.h"
 #include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
+#include "app/front_ends/window/features/lectures/hall_actions.h"
 #include "app/front_ends/window/features/lectures/requests.h"
 #include "app/front_ends/window/features/lessons/actions.h"
 #include "app/front_ends/window/features/lessons/guide.h"
@@ -142,7 +144,7 @@ void Welcome::choose(Way what) {
     case Way::kBack:
       return go_back();
     case Way::kPlay:
-      return play();
+      return try_it();
     case Way::kCrashLeader:
       return crash_leader();
     case Way::kFigures:
@@ -159,6 +161,18 @@ void Welcome::play() {
        {action::kEndLecture, action::kLessonClose, action::kPuzzleClose, action::kWatchMode}) {
     if (app_.why_off(action).empty()) app_.perform(action);
   }
+}
+
+// The cluster of the welcome screen has its leader already. If the user has not touched it, a new
+// one takes its place, so that the user sees the first election.
+void Welcome::try_it() {
+  const bool untouched = shows_untouched_run(app_);
+  play();
+  if (!untouched) return;
+  Result<session::Session> run = explain::start_run_to_try(app_.session().cluster().config());
+  if (!run) return show_error(app_.state(), run.error());
+  app_.files().begin(*std::move(run));
+  app_.state().playing = true;
 }
 
 // The crash is no work that the user would want to save.

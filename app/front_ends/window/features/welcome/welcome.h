@@ -31,6 +31,7 @@ class Welcome {
   void add_lectures(WelcomePage& page) const;
   raft::NodeId target() const;
   void play();
+  void try_it();
   void crash_leader();
 
   Common& app_;
