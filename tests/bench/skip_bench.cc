@@ -22,7 +22,8 @@ Status measure(std::uint64_t nodes, const char* fault, const char* button) {
   presenting::OwnVenue venue;
   RAFT_TRY(venue.take(std::move(scene)));
   session::Session& run = *venue.session();
-  for (const char* line : {"campaign n1", "until converged", fault})
+  // Play skips nothing in the first five ticks after a command.
+  for (const char* line : {"campaign n1", "until converged", fault, "tick 5"})
     RAFT_TRY(run.execute(*scenario::parse_statement(line)));
   bool playing = false;
   presenting::Controls controls;

@@ -16,7 +16,9 @@ TEST(FreePlay, BeginsWithALeaderAndHasTheNextOneAfterASkip) {
   reader.act("run crash n2");
   EXPECT_TRUE(reader.is("cluster"));
   EXPECT_TRUE(reader.shows("words", "Nobody leads"));
-  reader.wait(1.5);
+  reader.wait(4.5);
+  EXPECT_FALSE(reader.shows("note", "Fast forward"));
+  reader.wait(2);
   EXPECT_TRUE(reader.shows("note", "Fast forward"));
   EXPECT_TRUE(reader.shows("words", "times out in"));
   reader.wait(4);
@@ -47,7 +49,7 @@ TEST(FreePlay, WithReducedMotionANewRunWaitsForTheUser) {
   EXPECT_EQ(reader.view().position, start);
   EXPECT_FALSE(reader.frame.moving);
   reader.act("run crash n2");
-  reader.wait(12);
+  reader.wait(17);
   EXPECT_TRUE(reader.shows("words", "leads, and n2 is down"));
 }
 

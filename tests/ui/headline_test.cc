@@ -35,7 +35,7 @@ TEST(StageHeadline, AWriteAfterACrashShowsItsWaitWhichIsSkippedUnlessThatIsOff) 
   open_for_headline(h, "crash n2\nuntil leader any and converged\nput x 2\n");
   EXPECT_TRUE(h.draws("The write x=2 waits: c1 asked n2, which is down"));
   h.state().playing = true;
-  ASSERT_TRUE(within_seconds(h, 2, [&] { return h.has("skip.off"); }));
+  ASSERT_TRUE(within_seconds(h, 6, [&] { return h.has("skip.off"); }));
   EXPECT_EQ(h.words_over_words("###stage"), std::vector<std::string>{});
   EXPECT_TRUE(h.draws("c1 tries n3"));
   EXPECT_TRUE(h.draws("fast forward") && !h.draws("2 s per tick"));

@@ -99,7 +99,7 @@ TEST_F(ClassControls, WhatHappensNextSaysWhyNothingWill) {
 TEST_F(ClassControls, ARestartedFollowerCatchesUpWithinSeconds) {
   open_slow("crash n3\nput x 1\ntick 5\nrestart n3\n");
   ASSERT_TRUE(press("play"));
-  EXPECT_TRUE(wait(5, [this] { return node(3).last == node(1).last; }));
+  EXPECT_TRUE(wait(kUnskipped + 5, [this] { return node(3).last == node(1).last; }));
 }
 
 TEST_F(ClassControls, AFollowerWithASlowDiskIsWorthWaitingFor) {

@@ -40,8 +40,8 @@ class EveryPress : public testing::TestWithParam<Way>,
     add_situation_claims(headlines_);
   }
 
-  // Presses the button, and lets time pass. Within five seconds the consequence has to show, or the
-  // wall has to name what is in its way.
+  // Presses the button, and lets time pass. Within five seconds of skipping, the consequence has to
+  // show, or the wall has to name what is in its way.
   void expect(const std::string& button, const Consequence& consequence) {
     const std::string before = words();
     if (!press(button)) {
@@ -65,7 +65,7 @@ class EveryPress : public testing::TestWithParam<Way>,
       return std::regex_search(words(), kObstacle) ||
              (button == "write" && std::regex_search(words(), kOfWrite));
     };
-    const bool is_shown = wait(5, [&] {
+    const bool is_shown = wait(GetParam().second == "play" ? kUnskipped + 5 : 5, [&] {
       if ((come_ && wall_shows(*come_)) || names_obstacle()) return true;
       if (!playing && !controls.moving()) press(GetParam().second);
       return false;

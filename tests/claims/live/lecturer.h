@@ -12,6 +12,9 @@
 
 namespace claims {
 
+// For so many seconds after a command, Play skips no time.
+inline constexpr double kUnskipped = 5;
+
 struct Lecturer {
   void open_playlist(const std::string& name);
   void open_run(const session::Recording& recording, const session::Target& at = session::AtEnd{});

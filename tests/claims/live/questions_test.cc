@@ -70,7 +70,7 @@ TEST_F(ClassQuestion, WhatIfTheLeaderCrashesNow) {
   EXPECT_THAT(wall(), HasSubstr("n1: entry 4"));
   ASSERT_TRUE(press("play"));
   EXPECT_TRUE(wait(1, [this] { return sight.content.nodes[1].log->last == 4; }));
-  EXPECT_TRUE(reads_within(4, "election"));
+  EXPECT_TRUE(reads_within(kUnskipped + 2, "election"));
   EXPECT_TRUE(reads_within(10, "which repeats entry 4"));
   EXPECT_TRUE(client_is_done_within(2));
   EXPECT_TRUE(reads_within(4, "x was set to 3"));
@@ -80,7 +80,7 @@ TEST_F(ClassQuestion, AndIfALinkWorksOnlyOneWay) {
   ++clicks;
   ASSERT_TRUE(controls.act(context(), {sim::Cut{{{1}}, {{3}}}}) && press("play"));
   EXPECT_THAT(words(), HasSubstr("from n1 to n3"));
-  EXPECT_TRUE(reads_within(5, "election"));
+  EXPECT_TRUE(reads_within(kUnskipped + 3, "election"));
   EXPECT_EQ(sight.content.nodes[2].role, picture::Role::kCandidate);
   EXPECT_TRUE(what_happens_next() && reads_within(0, "n1 steps down"));
 }
@@ -119,7 +119,7 @@ TEST_F(ClassQuestion, WhatSurvivesARestart) {
 
 TEST_F(ClassQuestion, CanAReadBeStale) {
   ASSERT_TRUE(press("partition") && press("play"));
-  ASSERT_TRUE(wait(6, [this] { return run().view().leader.value > 1; }));
+  ASSERT_TRUE(wait(kUnskipped + 5, [this] { return run().view().leader.value > 1; }));
   ASSERT_TRUE(press("write") && client_is_done_within(5) && press("read-locally"));
   EXPECT_TRUE(reads_within(2, "The write x=3 was done before this read began, but n1"));
   ASSERT_EQ(sight.content.clients.size(), 2U);
