@@ -13,7 +13,6 @@
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/common/recovering.h"
 #include "app/front_ends/window/features/draw_logs/setting_up.h"
-#include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
 #include "app/front_ends/window/features/lectures/hall_actions.h"
 #include "app/front_ends/window/features/lectures/hall_state.h"
