@@ -427,6 +427,13 @@ std::uint64_t Lecture::minutes_left(std::uint64_t seconds) const {
 
 std::string Lecture::timing(std::uint64_t seconds) const {
   const std::uint64_t late = (seconds - std::min(seconds, planned_seconds())) / kSecondsOfMinute;
+  // A lecturer is on time anywhere between the planned start and end of the scene.
+  const std::uint64_t start =
+      planned_seconds() - kSecondsOfMinute * playlist_.scenes[place_.scene].minutes;
+  const std::uint64_t ahead = (start - std::min(start, seconds)) / kSecondsOfMinute;
+  constexpr std::uint64_t kFarAhead = 10;
+  if (ahead >= kFarAhead) return tr("far ahead, by {1} min", ahead);
+  if (ahead > 0) return tr("{1} min ahead", ahead);
   if (late == 0) return tr("on time");
   std::string text = tr("{1} min late.", late);
   for (std::size_t i = place_.scene + 1; i < playlist_.scenes.size(); ++i) {

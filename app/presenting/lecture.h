@@ -99,7 +99,7 @@ class Lecture {
   std::vector<std::string> since_leaving() const;
   // Returns the minutes that are left for this scene, `seconds` after the lecture has begun.
   std::uint64_t minutes_left(std::uint64_t seconds) const;
-  // "on time", or how late the lecture is and what could be left out.
+  // "on time", how far ahead the lecture is, or how late and what could be left out.
   std::string timing(std::uint64_t seconds) const;
 
  private:

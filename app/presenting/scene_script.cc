@@ -274,7 +274,8 @@ ClassQuestion SceneScript::question_at(std::size_t press, bool revealed) const {
 
 std::vector<lesson::Block> SceneScript::notes_at(std::size_t press) const {
   if (!lesson) return slide_notes;
-  return lesson::notes_of(lesson->steps[presses[press].in_outline()->step]);
+  const story::Scene& scene = *presses[press].in_outline();
+  return lesson::notes_of(lesson->steps[scene.step], scene.id);
 }
 
 Result<OpenedScene> open_lesson(lesson::Lesson lesson, const lesson::Scene& scene) {

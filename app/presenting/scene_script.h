@@ -31,7 +31,7 @@ struct SceneScript {
 
   // Returns the question that is in the air at a press. An answer counts only if it is `revealed`.
   ClassQuestion question_at(std::size_t press, bool revealed) const;
-  // Returns the notes of the press's step, or else that step's prose.
+  // Returns the notes of the press, or else its step's prose.
   std::vector<lesson::Block> notes_at(std::size_t press) const;
 };
 
