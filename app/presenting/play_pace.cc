@@ -63,9 +63,21 @@ void PlayPace::notice_stop(session::Session& session, double ticks_per_second) {
   reading_ = reading_seconds(newest) / std::max(1.0, ticks_per_second);
 }
 
+sim::Duration PlayPace::due_evenly(double seconds, double ticks_per_second) {
+  slowed_to_ = reading_ = 0;
+  return flow_.due(seconds, ticks_per_second);
+}
+
+// After a command, IdleSkip waits by itself.
+bool PlayPace::forbids(const IdleSkip& skip, session::Session& session, double ticks_per_second) {
+  if (skip.is_on() || ticks_per_second > kHighSpeed) return false;
+  notice_stop(session, ticks_per_second);
+  return reading_ > 0 && session.command_at(read_->id.event) == nullptr;
+}
+
 sim::Duration PlayPace::due(session::Session& session, double seconds, double ticks_per_second) {
+  if (ticks_per_second > kHighSpeed) return due_evenly(seconds, ticks_per_second);
   slowed_to_ = 0;
-  if (ticks_per_second > kHighSpeed) return flow_.due(seconds, ticks_per_second);
   notice_stop(session, ticks_per_second);
   const double left = std::exchange(reading_, std::max(0.0, reading_ - seconds));
   const sim::Instant now = session.position().at;

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <memory>
 
+#include "app/presenting/idle_skip.h"
 #include "app/presenting/movement.h"
 
 namespace decisions {
@@ -17,6 +18,10 @@ class PlayPace {
  public:
   // Returns the time to simulate now. `ticks_per_second` is the speed that the user has chosen.
   sim::Duration due(session::Session& session, double seconds, double ticks_per_second);
+  // The same for time that never slows down, as in a lesson's step or a game.
+  sim::Duration due_evenly(double seconds, double ticks_per_second);
+  // True while a headline has to be read, so that no skip may begin.
+  bool forbids(const IdleSkip& skip, session::Session& session, double ticks_per_second);
   // Returns the speed of the latest call, if that has slowed time down, or else `chosen`.
   double ticks_per_second(double chosen) const { return slowed_to_ > 0 ? slowed_to_ : chosen; }
 

@@ -151,9 +151,7 @@ void audit_writes(std::uint64_t seed) {
     audit.after_event(session);
 }
 
-TEST(DecisionWrites, EveryChangeHasADecisionWhoseRuleDeclaresIt) {
-  for_each_seed(6, audit_writes);
-}
+TEST(DecisionWrites, EveryChangeHasADecisionWhoseRuleDeclaresIt) { for_each_seed(6, audit_writes); }
 
 TEST(DecisionWrites, ASnapshotTakesBackAStoredEntryAtItsIndex) { audit_writes(90368); }
 

@@ -192,10 +192,14 @@ bool Talk::pass(host::Host& host, double seconds) {
   controls_.pass(context(), seconds, has_time);
   double speed = controls_.ticks_per_second();
   if (state_.playing) {
-    if (host.game() != nullptr ||
-        !presenting::skip_before_class(skip_, session(), seconds, kFreeTicksPerSecond, advance))
-      session().tick(flow_.due(seconds, kFreeTicksPerSecond));
-    speed = std::max(kFreeTicksPerSecond, skip_.ticks_per_second());
+    constexpr double kSpeed = kFreeTicksPerSecond;
+    if (host.game() != nullptr) {
+      session().tick(pace_.due_evenly(seconds, kSpeed));
+    } else if (pace_.forbids(skip_, session(), kSpeed) ||
+               !presenting::skip_before_class(skip_, session(), seconds, kSpeed, advance)) {
+      session().tick(pace_.due(session(), seconds, kSpeed));
+    }
+    speed = std::max(pace_.ticks_per_second(kSpeed), skip_.ticks_per_second());
   }
   const bool played = host.play(session(), venue_->runs(), seconds);
   if (played && host.game() != nullptr) speed = host.game()->ticks_per_second();

@@ -13,6 +13,7 @@
 #include "app/presenting/controls.h"
 #include "app/presenting/idle_skip.h"
 #include "app/presenting/lecture.h"
+#include "app/presenting/play_pace.h"
 
 namespace desk {
 
@@ -68,7 +69,7 @@ class Talk {
   State state_;
   bool begun_ = false;
   presenting::Controls controls_;
-  presenting::Flow flow_;
+  presenting::PlayPace pace_;
   presenting::IdleSkip skip_;
   presenting::Sight sight_;
   std::array<Wall, 2> walls_ = {Wall{{0, 0, 1280, 720}}, Wall{{0, 0, 1024, 768}}};

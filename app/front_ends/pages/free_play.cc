@@ -217,8 +217,9 @@ Status FreePlay::act(std::string_view line) {
 }
 
 void FreePlay::pass(double seconds) {
-  if (!skips_idle_ || !skip_.pass(session_, seconds, kTicksPerSecond))
-    session_.tick(flow_.due(seconds, kTicksPerSecond));
+  if (!skips_idle_ || pace_.forbids(skip_, session_, kTicksPerSecond) ||
+      !skip_.pass(session_, seconds, kTicksPerSecond))
+    session_.tick(pace_.due(session_, seconds, kTicksPerSecond));
 }
 
 void FreePlay::follow_headline(double seconds) {

@@ -10,6 +10,7 @@
 #include "app/front_ends/pages/live.h"
 #include "app/presenting/headliner.h"
 #include "app/presenting/idle_skip.h"
+#include "app/presenting/play_pace.h"
 #include "app/teaching/progress/memory.h"
 
 namespace pages {
@@ -66,7 +67,7 @@ class FreePlay final : public Live {
   bool first_ = true;  // nothing has been done yet
   bool playing_ = true, logs_ = false;
   bool drawn_ = false;  // this run has had a frame
-  presenting::Flow flow_;
+  presenting::PlayPace pace_;
   bool skips_idle_ = true;
   presenting::IdleSkip skip_;
   presenting::Headliner headliner_;

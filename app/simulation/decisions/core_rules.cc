@@ -138,7 +138,7 @@ constexpr auto kCoreRules = [] {
      tr_later("Figure 2 refuses such a request. This core does so only with answer-old-terms.")},
 
     {OF_CORE(kElectionTimeout), kAlways, tr_later("Has the election timer run out?"),
-     acts(6).deciding(kStep, DOES(phrase("hears from no leader in time")))
+     acts(6).deciding(kStep, DOES(phrase("hears from no leader of its term in time")))
        .reading(kSilence, kTimer, kClock).set_by("election-tick").source_of(kTimer).usual()
        .because(tr_later("a follower starts an election only when its election timer fires, and each message from its leader resets that timer (§5.2)")),
      waits(1), kFigure2},

@@ -48,7 +48,8 @@ void Lecturer::click(raft::NodeId node) {
 
 void Lecturer::frame(double seconds) {
   controls.pass(context(), seconds);
-  if (playing && !presenting::skip_before_class(skip_, run(), seconds, 1))
+  if (playing &&
+      (pace_.forbids(skip_, run(), 1) || !presenting::skip_before_class(skip_, run(), seconds, 1)))
     run().tick(pace_.due(run(), seconds, 1));
   const double speed = playing ? std::max(pace_.ticks_per_second(1), skip_.ticks_per_second())
                                : controls.ticks_per_second();

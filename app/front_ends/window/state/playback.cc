@@ -55,7 +55,7 @@ void Playback::begin() {
   stand();
   state_.stepped.reset();
   state_.impossible_start = drawn::warning_about_start(session_.cluster().config());
-  flow_ = {};
+  readings_.pace = {};
 }
 
 void Playback::begin_rerun() {
@@ -178,7 +178,7 @@ void Playback::pass(double seconds) {
   if (tick_end_) return play_tick_on(std::min(seconds, 0.25));
   if (walk_ && !session_.seeking()) return walk(seconds);
   if (!state_.playing) {
-    flow_ = {};
+    readings_.pace = {};
     if (readings_.skip.is_on()) readings_.skip = {};
     state_.slowed = false;
     return;
@@ -186,9 +186,10 @@ void Playback::pass(double seconds) {
   const double chosen = kTicksPerSecond * kSpeeds[static_cast<std::size_t>(state_.speed)].factor;
   const double passed = std::min(seconds, 0.25);
   presenting::IdleSkip& skip = readings_.skip;
+  presenting::PlayPace& pace = readings_.pace;
   // A user who has slowed time down wants to watch the timers. A class must never wait for one.
   const bool skips = has_audience(state_) || (state_.skips_idle && state_.speed >= kFirstSpeed);
-  if (skips && plays_freely()) {
+  if (skips && plays_freely() && !pace.forbids(skip, session_, chosen)) {
     const auto more = frame_share();
     const auto go_on = [&](sim::Duration by) { return advance(by) && more(); };
     const bool has_skipped =
@@ -199,7 +200,9 @@ void Playback::pass(double seconds) {
   } else if (skip.is_on()) {
     skip = {};
   }
-  if (const sim::Duration due = flow_.due(passed, chosen); due.millis > 0) advance(due);
+  const sim::Duration due =
+      plays_freely() ? pace.due(session_, passed, chosen) : pace.due_evenly(passed, chosen);
+  if (due.millis > 0) advance(due);
 }
 
 bool Playback::plays_freely() const {
@@ -214,7 +217,7 @@ bool Playback::advance(sim::Duration by) {
   state_.slowed = passed.slowed;
   if (!passed.stopped) return !passed.slowed;
   state_.playing = false;
-  flow_ = {};
+  readings_.pace = {};
   if (!passed.why.empty()) state_.notice = passed.why;
   ask_for_program();
   return false;
@@ -484,7 +487,7 @@ void Playback::arrive() {
   forget_past();
   readings_.changes.forget();
   for (presenting::Motion& motion : readings_.motion) motion.glide.jump();
-  flow_ = {};
+  readings_.pace = {};
   state_.signals.jump.send();
   state_.stepped.reset();
   // A selected node still exists after a jump, but a message or a fact may not.

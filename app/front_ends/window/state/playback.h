@@ -16,6 +16,7 @@
 #include "app/presenting/idle_skip.h"
 #include "app/presenting/movement.h"
 #include "app/presenting/pictures.h"
+#include "app/presenting/play_pace.h"
 #include "app/presenting/sequence_reading.h"
 #include "app/presenting/stage.h"
 
@@ -33,6 +34,7 @@ struct Readings {
   Changes changes;
   presenting::Stage stage;
   presenting::IdleSkip skip;
+  presenting::PlayPace pace;
   explain::PrintedLog printed;
   std::array<presenting::Motion, 2> motion;  // for the main window and the second window
 };
@@ -186,7 +188,6 @@ class Playback {
   std::optional<Walk> walk_;
   std::optional<sim::Instant> tick_end_;          // of the tick that play_tick() has begun
   std::optional<presenting::Movement> movement_;  // the movement in progress, if any
-  presenting::Flow flow_;
   std::unique_ptr<explain::Comparison> compare_;
   bool compare_there_ = false;  // the other branch has reached the shown time
 };

@@ -33,7 +33,8 @@ double Audience::ticks_per_second() const {
   if (acting_->holds_time()) return 0;
   if (!state_.playing) return acting_->controls().ticks_per_second();
   const double chosen = kTicksPerSecond * kSpeeds[static_cast<std::size_t>(state_.speed)].factor;
-  return std::max(chosen, playback_.readings().skip.ticks_per_second());
+  const Readings& readings = playback_.readings();
+  return std::max(readings.pace.ticks_per_second(chosen), readings.skip.ticks_per_second());
 }
 
 void Audience::show_run(double seconds, const std::string* proof,
