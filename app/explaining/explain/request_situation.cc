@@ -92,6 +92,9 @@ Headline waiting_at_node(const ClusterView& view, const RequestView& request, co
     const auto missing = analysis::shortfall(node.config, [&](raft::NodeId id) {
       return analysis::knows_of_copy(node, id, entry->index);
     });
+    if (missing && missing->have == 0 && node.durable < entry->index)
+      return {phrase("{1} waits: {2} is storing its own copy", name, node.id),
+              missing_copy_words(view, node, *entry)};
     if (missing && !missing->joint) {
       const Phrase copies =
           missing->have == 1 ? phrase("1 copy") : phrase("{1} copies", missing->have);

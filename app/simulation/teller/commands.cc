@@ -2,6 +2,7 @@
 
 #include <variant>
 
+#include "app/simulation/analysis/messages.h"
 #include "app/simulation/teller/labels.h"
 #include "app/support/characters/printable.h"
 #include "app/support/characters/shortened.h"
@@ -178,6 +179,9 @@ struct CommandTeller {
     return {phrase("A message is doubled"), phrase("The network makes a copy of one message")};
   }
   CommandWords operator()(const sim::DelayBy& c) const {
+    if (c.by >= analysis::kUntilDelivered)
+      return {phrase("A message is held"),
+              phrase("One message is held until it is delivered by hand")};
     return {phrase("A message is late"),
             c.by == sim::ticks(1)
                 ? phrase("One message is delayed by a tick")

@@ -353,6 +353,9 @@ void add_entry_claims(Book<H>& book) {
     return waits_at(h, leader) && copies == std::stoull(s.text(3)) &&
            s.number(4) == h.node(leader).members.voters.size() / 2 + 1;
   });
+  book.claim("{1} waits: {2} is storing its own copy", [](S s, H& h) {
+    return waits_at(h, s.node(2)) && h.node(s.node(2)).durable < awaited_entry(h).index;
+  });
   book.claim("{1} waits: {2} has not committed it",
              [](S s, H& h) { return awaited_entry(h).index > h.node(s.node(2)).commit; });
   book.claim("{1} is committed, but {2} does not know that", [](S s, H& h) {

@@ -189,6 +189,9 @@ void add_message_commands(StoryBook& book) {
   command<sim::Duplicate>(book, {"A message is doubled", "The network makes a copy of one message"},
                           kAny);
   command<sim::DelayBy>(book, {"A message is late"}, kAny);
+  command<sim::DelayBy>(
+      book, {"A message is held", "One message is held until it is delivered by hand"},
+      [](const Said&, const auto& given) { return given.by >= sim::ticks(1'000'000); });
   command<sim::DelayBy>(book, {"One message is delayed by a tick"},
                         [](const Said&, const auto& given) { return given.by == sim::ticks(1); });
   command<sim::DelayBy>(
