@@ -14,6 +14,7 @@ raftarium_library(presenting
   for_class/count_content.cc
   for_class/deck.cc
   for_class/free_play.cc
+  for_class/link_content.cc
   for_class/log_content.cc
   for_class/message_content.cc
   for_class/message_verdict.cc

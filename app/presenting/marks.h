@@ -37,6 +37,7 @@ struct Marks {
   // The verdicts on the clients' answers, or null. They belong to the run.
   const session::HistoryKnown* history = nullptr;
   std::vector<explain::RepeatedEntry> repeats{};
+  std::vector<std::vector<raft::NodeId>> last_partition{};  // its sides, also after it has healed
 };
 
 }  // namespace presenting

@@ -5,7 +5,9 @@
 #include <algorithm>
 #include "app/explaining/explain/run_words.h"
 #include "app/explaining/trace_run/trace_run.h"
+#include "app/simulation/analysis/nodes.h"
 #include "app/simulation/analysis/stores.h"
+#include "app/simulation/scenario/parser.h"
 
 namespace presenting {
 namespace {
@@ -27,6 +29,34 @@ std::vector<raft::NodeId> fallen_leaders(const RunNow& run) {
       nodes.push_back(node.id);
   }
   return nodes;
+}
+
+// Returns the sides that the latest `partition` or `cut n3 *` has made, in the order of islands.
+std::vector<std::vector<raft::NodeId>> sides_of_last_partition(const RunNow& run) {
+  auto one = std::partition_point(
+      run.milestones.begin(), run.milestones.end(),
+      [&](const session::Milestone& other) { return other.at.events < run.event; });
+  const auto oldest = one - std::min<std::ptrdiff_t>(one - run.milestones.begin(), 256);
+  std::vector<std::vector<raft::NodeId>> named, sides;
+  while (one != oldest && named.empty()) {
+    if ((--one)->kind != session::MilestoneKind::kCut) continue;
+    const Result<sim::Command> command = scenario::parse_command(one->text);
+    if (!command) continue;
+    if (const auto* partition = std::get_if<sim::Partition>(&*command)) named = partition->groups;
+    if (const auto* cut = std::get_if<sim::Cut>(&*command);
+        cut != nullptr && cut->both && cut->to == sim::Endpoint{})
+      named = {{cut->from.node}};
+  }
+  sides.resize(named.size() + 1);
+  for (const sim::NodeView& node : run.view.nodes) {
+    const auto holds = [&node](const auto& group) { return analysis::lists(group, node.id); };
+    sides[static_cast<std::size_t>(std::find_if(named.begin(), named.end(), holds) - named.begin())]
+        .push_back(node.id);
+  }
+  std::erase(sides, std::vector<raft::NodeId>{});
+  std::sort(sides.begin(), sides.end());
+  if (sides.size() == 1) sides.clear();
+  return sides;
 }
 
 }  // namespace
@@ -76,6 +106,7 @@ void Stage::mark(const RunNow& run, const lesson::Covers& covers, Pointed pointe
   marks_.overdue = analysis::overdue_index(run.view, run.facts);
   marks_.tick_share = ticks_.shares();
   marks_.foretells = !covers.hides(lesson::Coverable::kForecast);
+  marks_.last_partition = sides_of_last_partition(run);
   marks_.led = fallen_leaders(run);
   marks_.history = covers.hides(lesson::Coverable::kChecks) ? nullptr : run.history;
   marks_.broken.clear();

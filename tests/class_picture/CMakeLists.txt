@@ -8,5 +8,6 @@ raftarium_test(class_picture_tests
   lessons_test.cc
   long_logs_test.cc
   playlists_test.cc
+  signs_test.cc
   whole_system_test.cc
   LIBS class_flaws presenting fuzz claims GTest::gmock)

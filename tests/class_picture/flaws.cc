@@ -7,6 +7,7 @@
 #include "app/pictures/signs/brush.h"
 #include "app/pictures/signs/tokens.h"
 #include "app/support/characters/printable.h"
+#include "app/support/words/tr.h"
 #include "tests/scene/unreadable.h"
 
 namespace flaws {
@@ -57,7 +58,9 @@ std::string of_text(const Text& text, const Drawn& picture) {
     return !mark.is_area() && overlap(text.mark, mark);
   };
   if (!picture::is_inside(text.mark.box, picture.frame.box)) return "outside: " + text.text + "\n";
-  if (text.text.ends_with("…") && text.text.size() < 20) return "cut: " + text.text + "\n";
+  // Alone, the dots stand for several terms.
+  if (text.text.ends_with("…") && text.text != "…" && text.text.size() < 20)
+    return "cut: " + text.text + "\n";
   if (std::any_of(picture.marks.begin(), picture.marks.end(), holds) ||
       std::none_of(picture.marks.begin(), picture.marks.end(), touches))
     return "";
@@ -275,6 +278,37 @@ std::string of_words(const Drawn& picture, const picture::Words& words) {
   for (const std::string& text : wanted) {
     if (all.find(characters::printable(without_blanks(text))) == std::string::npos)
       found += "missing: " + text + "\n";
+  }
+  return found;
+}
+
+std::string of_terms(const Drawn& picture) {
+  const std::vector<Text> texts = texts_of(picture);
+  const auto says = [&texts](const Mark& mark, const std::string& wanted) {
+    return std::any_of(texts.begin(), texts.end(), [&](const Text& one) {
+      return one.text == wanted && mark.box.contains(picture::centre_of(one.mark.box));
+    });
+  };
+  std::string found;
+  for (const Mark& mark : picture.marks) {
+    const std::string term = std::to_string(mark.entries.term.value);
+    const bool unknown = mark.entries.term.value == 0;
+    const auto names_term = [&](const Mark& place) {
+      const auto is_there = [&](const std::string& figure) {
+        return says(place, figure) || says(place, words::tr("term {1}", figure));
+      };
+      return is_there(term) || (unknown && is_there("?"));
+    };
+    const auto is_its_badge = [&](const Mark& badge) {
+      return badge.kind == MarkKind::kTerm && badge.node == mark.node && names_term(badge);
+    };
+    if (mark.kind == MarkKind::kEntries && !says(mark, term) && !says(mark, "(" + term + ")") &&
+        !(unknown && says(mark, mark.entries.first < mark.entries.last ? "…" : "?")))
+      found += "no term in the cell of entry " + std::to_string(mark.entries.last) + " (" + term +
+               "), " + std::to_string(mark.box.w) + " wide\n";
+    if (mark.kind == MarkKind::kNode && !names_term(mark) &&
+        std::none_of(picture.marks.begin(), picture.marks.end(), is_its_badge))
+      found += "no term on n" + std::to_string(mark.node.value) + "\n";
   }
   return found;
 }

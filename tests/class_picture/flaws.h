@@ -39,6 +39,9 @@ std::string of_messages(const Drawn& picture, const picture::Content& content);
 std::string of_sizes(const Drawn& picture);
 // Words that the picture lacks.
 std::string of_words(const Drawn& picture, const picture::Words& words);
+// Cells and nodes whose term is not written. A hidden term reads "?". It is for still pictures,
+// because a column that glides open has no room at first.
+std::string of_terms(const Drawn& picture);
 // Marks that contradict the run. `view` is the whole truth, also where a lesson hides some of it.
 std::string of_state(const Drawn& picture, const sim::ClusterView& view);
 

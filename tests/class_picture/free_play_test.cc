@@ -31,7 +31,7 @@ std::string flaws_in(const session::Recording& recording, std::uint64_t seed) {
   const auto check = [&](const char* form, std::uint64_t turn, const flaws::Drawing& draw) {
     const flaws::Drawn picture = flaws::drawn(frames[turn % frames.size()], draw);
     const std::string own = flaws::of_layout(picture) + flaws::of_sizes(picture) +
-                            flaws::of_state(picture, session.view());
+                            flaws::of_terms(picture) + flaws::of_state(picture, session.view());
     if (own.empty()) return;
     found += std::string(form) + " at event " + std::to_string(session.position().events) +
              ", width " + std::to_string(picture.frame.box.w) + ":\n" + own;
@@ -130,13 +130,16 @@ TEST(FreePlay, ALostMessageSaysItsKindEvenInANarrowLane) {
   EXPECT_THAT(run.picture().text(), HasSubstr("\n“vote?” is lost\n"));
 }
 
-TEST(FreePlay, AFoldShowsNoTermThatWouldReadAsAnIndex) {
+TEST(FreePlay, AFoldShowsEachOfItsTerms) {
   std::string lines = kLed;
   for (int i = 0; i < 30; ++i)
     lines += i == 7 ? "campaign n2\ntick 9\n" : "put x " + std::to_string(i) + "\ntick 5\n";
-  const std::string text = Played(lines).picture().text();
-  EXPECT_THAT(text, HasSubstr("\n1–"));
-  EXPECT_THAT(text, Not(testing::ContainsRegex("\n[12]\n")));
+  const flaws::Drawn picture = Played(lines).picture();
+  EXPECT_THAT(picture.text(), HasSubstr("\n1–"));
+  const std::vector<picture::Mark> cells = picture.all(MarkKind::kEntries);
+  EXPECT_EQ(cells.at(0).entries, (picture::Stretch{1, 8, {1}, picture::EntryState::kCommitted}));
+  EXPECT_EQ(cells.at(1).entries.term, raft::Term{2});
+  EXPECT_EQ(flaws::of_terms(picture), "");
 }
 
 TEST(FreePlay, ALongCommandNamesOnlyItsKey) {

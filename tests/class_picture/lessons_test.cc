@@ -37,10 +37,11 @@ std::string flaws_of(story::Played& played, const story::Outline& outline) {
     for (const picture::Frame& frame : flaws::slide_frames()) {
       const flaws::Drawn picture = drawn(deck, press, frame);
       // A long text gets a smaller stage. What is written for a class is not long.
-      const std::string own = flaws::of_layout(picture) +
-                              flaws::of_words(picture, deck.words(press)) +
-                              (is_cluster ? flaws::of_state(picture, played.session.view()) : "") +
-                              (has_wall ? flaws::of_sizes(picture) : "");
+      const std::string own =
+          flaws::of_layout(picture) + flaws::of_words(picture, deck.words(press)) +
+          (is_cluster ? flaws::of_terms(picture) + flaws::of_state(picture, played.session.view())
+                      : "") +
+          (has_wall ? flaws::of_sizes(picture) : "");
       if (!own.empty())
         found += "\"" + deck.words(press).headline + "\" at " + std::to_string(frame.box.w) +
                  ":\n" + own;
@@ -167,9 +168,8 @@ TEST(ClassPresses, AFocusShowsValuesBesideTheLogs) {
   };
   EXPECT_THAT(last_press("panel store"), HasSubstr("store: x=1\nstore: empty\nstore: empty\n"));
   EXPECT_THAT(last_press("show match"), HasSubstr("match 2, next 3\nmatch 1, next 3\n"));
-  EXPECT_THAT(
-      last_press("show commit"),
-      HasSubstr("\n2\n2\nterm 1\nx=1\n1\n1\nterm 1\nx=1\n1\n1\nterm 1\nx=1\ncommit\napplied\n"));
+  EXPECT_THAT(last_press("show commit"), HasSubstr("\n2\n2\n1\nno-op\n1\nx=1\n1\n1\n1\nno-op\n1\nx="
+                                                   "1\n1\n1\n1\nno-op\n1\nx=1\ncommit\napplied\n"));
   EXPECT_THAT(last_press("show held"), HasSubstr("held"));
   EXPECT_THAT(last_press("node n1"), Not(testing::ContainsRegex("store|match|applied|held")));
 }

@@ -66,11 +66,11 @@ TEST_F(LongLogs, ColumnsComeInTheOrderOfTheirWeight) {
       text += column.heading() + " ";
     return text;
   };
-  EXPECT_EQ(headings(260), "1–11 12 13–30 ");
-  EXPECT_EQ(headings(420), "1–2 3 4–11 12 13–30 ");
-  EXPECT_EQ(headings(510), "1–2 3 4–11 12 13–29 30 ");
-  EXPECT_EQ(headings(690), "1–2 3 4–10 11 12 13 14–29 30 ");
-  EXPECT_EQ(headings(870), "1–2 3 4–10 11 12 13 14–27 28 29 30 ");
+  EXPECT_EQ(headings(320), "1–11 12 13–30 ");
+  EXPECT_EQ(headings(470), "1–2 3 4–11 12 13–30 ");
+  EXPECT_EQ(headings(590), "1–2 3 4–11 12 13–29 30 ");
+  EXPECT_EQ(headings(800), "1–2 3 4–10 11 12 13 14–29 30 ");
+  EXPECT_EQ(headings(1010), "1–2 3 4–10 11 12 13 14–27 28 29 30 ");
 }
 
 TEST_F(LongLogs, NamedEntriesKeepTheirCommandsInSlidesAndInFreePlay) {
@@ -84,7 +84,7 @@ TEST_F(LongLogs, NamedEntriesKeepTheirCommandsInSlidesAndInFreePlay) {
 
 TEST_F(LongLogs, ASlideSplitsIfItNamesTooManyEntries) {
   EXPECT_EQ(slides_needed(saying("entries 4 to 29")), 1U);
-  const Content content = saying("entries 5, 8, 11, 14, 17, 20, 23 and 26");
+  const Content content = saying("entries 5, 8, 11, 14, 17 and 20");
   ASSERT_EQ(slides_needed(content), 2U);
   std::string text;
   for (const std::size_t slide : {0U, 1U}) {

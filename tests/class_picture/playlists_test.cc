@@ -175,7 +175,8 @@ std::string flaws_of_free_play(const Deck& deck, std::size_t number, session::Se
   const flaws::Drawn play = flaws::drawn(frame, [&](const auto& pen, const auto& in) {
     return deck.draw_free_play(pen, in, number, sight.content, sight.words, nullptr);
   });
-  found += flaws::of_layout(play) + flaws::of_lines(play) + flaws::of_state(play, session.view());
+  found += flaws::of_layout(play) + flaws::of_lines(play) + flaws::of_terms(play) +
+           flaws::of_state(play, session.view());
   // `show terms` hides a partition.
   if (sight.content.islands.size() != content.islands.size()) return found;
   for (const picture::Node& node : content.nodes) {
@@ -223,7 +224,7 @@ void add_presses(const std::string& path, const lesson::Scene& scene, std::vecto
           flaws::of_layout(picture) + flaws::of_sizes(picture) + flaws::of_words(picture, words);
       // tests/claims/close_ups compares close-ups with the run.
       if (!deck.scene().content(number).exhibit)
-        press.flaws += flaws::of_state(picture, played.session.view());
+        press.flaws += flaws::of_terms(picture) + flaws::of_state(picture, played.session.view());
     }
     press.flaws += flaws_of_free_play(deck, number, played.session);
     // A translation has the same commands and the same focus as its original.

@@ -188,10 +188,9 @@ TEST_F(WholeSystem, SeveralOneWayCutsGetTheRingOrElseTheirNames) {
   EXPECT_EQ(scene_.needs(0).form, picture::Form::kRows);
 }
 
-TEST_F(WholeSystem, CellsShowTheirTermsIfTheTextComparesTerms) {
+TEST_F(WholeSystem, CellsShowTheirTermsWhateverTheTextSays) {
   play("put x 1\ntick 3\nput y 2\ntick 3\ncampaign n2\ntick 5\nput z 3 via n2\ntick 5\n");
-  EXPECT_THAT(slide_with(kOnly, "Entry 2 is committed."), HasSubstr("\nx=1\ny=2\n"));
-  EXPECT_THAT(slide_with(kOnly, "Entry 2 has an older term than the last one."),
+  EXPECT_THAT(slide_with(kOnly, "Entry 2 is committed."),
               HasSubstr("\n1\nx=1\n1\ny=2\n2\nno-op\n2\nz=3\n"));
 }
 

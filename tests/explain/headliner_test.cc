@@ -112,6 +112,24 @@ TEST(Headliner, AfterAHealItSaysWhyANodeStaysBehind) {
   EXPECT_LT(v.for_reading, 30);
 }
 
+TEST(Headliner, ANoteIsNotRepeatedBelowItself) {
+  const Viewer v(kLedByN2 + "partition {n5}\ntick 1\nheal\nbookmark \"the network heals\"\n");
+  EXPECT_EQ(v.first(), "The network heals");
+  for (const std::string& sentence : v.second()) EXPECT_NE(sentence, "The network heals.");
+}
+
+TEST(Headliner, AMessageThatWaitsForTheUserIsHeld) {
+  Viewer v(kLedByN2 + "until in-flight heartbeat n2->n1 = 1\n");
+  v.give("delay heartbeat n2->n1 1000000");
+  EXPECT_EQ(v.first(), "One message is held until it is delivered by hand");
+}
+
+TEST(Headliner, BeforeItsSyncALeaderIsStoringItsOwnCopy) {
+  const Viewer v(kLedByN2 + "set sync-latency 5\nput x 1 via n2\nuntil last n2 = 2\ntick 0.1\n");
+  EXPECT_EQ(explain::headline_about(v.run.view(), explain::HeadlineTopic::kRequest).first.english(),
+            "the write x=1 waits: n2 is storing its own copy");
+}
+
 TEST(Headliner, AHeadlineGivesWayToNewsAtOnce) {
   Viewer v(kLedByN2 + "crash n1\ncut n2->n3\ntick 6\ntimer n3 1\n");
   const std::string before = v.first();

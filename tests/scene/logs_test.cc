@@ -469,8 +469,8 @@ std::string flaws_of_rows(const presenting::Stage& stage, const LogsLook& look) 
 
 TEST(Logs, OfUntidyRunsStayReadableInAnyPanel) {
   const std::vector<LogsLook> looks = {{.box = {0, 0, 1920, 230}, .legend = true},
-                                       {.box = {0, 0, 905, 166}, .legend = true, .merges = true},
-                                       {.box = {0, 0, 1024, 130}, .merges = true},
+                                       {.box = {0, 0, 905, 166}, .legend = true},
+                                       {.box = {0, 0, 1024, 130}},
                                        {.box = {0, 0, 660, 260}, .legend = true, .progress = true},
                                        {.box = {0, 0, 450, 180}},
                                        {.box = {0, 0, 390, 166}},

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <cmath>
 #include <string>
 #include <vector>
 
@@ -99,6 +100,27 @@ TEST(CalmWatch, TheRingKeepsItsSizeWhateverTheLogsShow) {
        {"partition {n1 n2}", "put x 1 via n1", "campaign n3", "tick 5", "heal", "tick 4"}) {
     h.app().commands().run({line});
     EXPECT_EQ(bottom(), before) << line;
+  }
+}
+
+TEST(CalmWatch, AClickOnANodeOpensThePaneAndMovesNoNode) {
+  for (const auto& [w, high] :
+       {std::pair{1280.0F, 720.0F}, {1366.0F, 650.0F}, {1440.0F, 900.0F}, {1920.0F, 1080.0F}}) {
+    Harness h(run_under_model_7("campaign n1\nuntil converged\nput x 1\ntick 3\n"), w, high);
+    h.state().pane_open = false;
+    const auto places = [&h] {
+      h.frame(60);
+      std::vector<float> all;
+      for (const char* node : {"node:n1", "node:n2", "node:n3", "node:n4", "node:n5"}) {
+        const ImVec2 at = h.app().gui().widgets.find(node).value().min;
+        all.insert(all.end(), {std::round(at.x), std::round(at.y)});
+      }
+      return all;
+    };
+    const std::vector<float> before = places();
+    h.click("node:n3");
+    EXPECT_TRUE(h.state().pane_open);
+    EXPECT_EQ(places(), before) << w;
   }
 }
 

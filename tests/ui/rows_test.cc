@@ -112,8 +112,7 @@ TEST(Rows, StoresThatAppliedOtherEntriesDiffer) {
   view.nodes[3].rows = &other;
   DrawnRows rows(run);
   rows.list.clear();
-  rows.layout = presenting::draw_logs({rows.list, rows.t}, view, {},
-                                      {.box = {0, 0, 1440, 120}, .merges = true});
+  rows.layout = presenting::draw_logs({rows.list, rows.t}, view, {}, {.box = {0, 0, 1440, 120}});
   EXPECT_EQ(rows.store(2), "x=1 differs");
   EXPECT_EQ(rows.store(4), "x=9 differs");
 }
@@ -133,7 +132,7 @@ TEST(Rows, AStoreGivesNoHiddenAnswerAway) {
        {lesson::Coverable::kStore, lesson::Coverable::kCommit, lesson::Coverable::kLog}) {
     lesson::Covers covers;
     covers.add({what, {3}});
-    const DrawnRows rows(run, {.box = {0, 0, 1440, 120}, .merges = true}, covers);
+    const DrawnRows rows(run, {.box = {0, 0, 1440, 120}}, covers);
     EXPECT_EQ(rows.store(3), "?");
     EXPECT_EQ(rows.store(2), "x=1");
   }
@@ -172,7 +171,7 @@ TEST(Rows, AReplacedEntryLiesClearOfTheNewOne) {
   EXPECT_EQ(outlines, 1);
 }
 
-TEST(Rows, ALowWindowMergesEqualRowsBeforeTheStageShrinks) {
+TEST(Rows, ALowWindowLowersTheRowsBeforeTheStageShrinks) {
   const auto stage = [](float h) {
     return layout_window(1280, h, {.pane = false, .quick = true}).stage.h;
   };
@@ -180,9 +179,7 @@ TEST(Rows, ALowWindowMergesEqualRowsBeforeTheStageShrinks) {
   EXPECT_LT(stage(600), stage(670));
   Harness h(led_by_n1("crash n3\nput x 1\ntick 6\n"), 1280, 600);
   h.frame(2);
-  EXPECT_EQ(place_in_rows(h, "n2").y, place_in_rows(h, "n5").y);
-  EXPECT_NE(place_in_rows(h, "n2").y, place_in_rows(h, "n1").y);
-  EXPECT_NE(place_in_rows(h, "n2").y, place_in_rows(h, "n3").y);
+  EXPECT_NEAR(place_in_rows(h, "n5").y - place_in_rows(h, "n1").y, 4 * 18, 1);
   h.click_at(place_in_rows(h, "n4"));
   EXPECT_EQ(h.state().selected_node(), raft::NodeId{4});
 }

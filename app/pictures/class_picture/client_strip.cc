@@ -1,5 +1,6 @@
 // Draws the clients of free play in a strip above the rows. Each has a line on which its requests
-// and answers travel. The first line leads to its node, and the others to their node's name.
+// and answers travel. While the first one waits, its line runs along the left margin to its node.
+// All other lines lead to their node's name.
 #include <algorithm>
 #include <cmath>
 #include <numeric>
@@ -229,7 +230,9 @@ std::vector<const Message*> draw_client_strip(const Stage& stage, const Grid& gr
   slots.reserve(clients.size());
   for (const Client* client : clients) {
     room.w = widths[slots.size()];
-    const Row* row = slots.empty() ? grid.row_of(client->asks) : nullptr;
+    const bool waits =
+        client->hearing == Hearing::kWaits || client->hearing == Hearing::kAnswerLost;
+    const Row* row = slots.empty() && waits ? grid.row_of(client->asks) : nullptr;
     slots.emplace_back(stage, *client, Box{room.x, room.y, room.w - kBesideLaptop, room.h}, lines)
         .draw(grid, row);
     room.x += room.w;

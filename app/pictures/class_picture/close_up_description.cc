@@ -62,8 +62,7 @@ std::vector<std::string> described(const NodeCloseUp& inside, const Content& con
   if (inside.machine.waiting > 0)
     machine.add(tr("entry {1}", inside.machine.waiting), tr("waits to be applied"));
   if (inside.machine.skipped.index > 0) {
-    machine.add(inside.machine.skipped.remembered());
-    machine.add(inside.machine.skipped.verdict());
+    machine.add(words::tr("{1}: {2}", inside.machine.skipped.verdict(), words::tr("skipped")));
   }
   return {tr("Inside {1}", name_in(content, inside.node)), spoken_memory(inside.memory, content),
           tr("{1} {2}", disk.under(tr("Disk")), log_description(inside.disk.log)),

@@ -266,9 +266,8 @@ class Gridder {
     // Without a lane, a badge may still stand left of its node.
     const float badge =
         stage_.brush.width(std::to_string(stage_.needs.highest_term.value), kSmallestText);
-    float before_heads =
-        has_badges_left() || stage_.needs.highest_term.value > 9 ? std::max(22.0F, badge) : 0;
-    before_heads = has_lane ? 2 * front_radius() : before_heads + widest_marks();
+    const float before_heads =
+        has_lane ? 2 * front_radius() : std::max(22.0F, badge) + widest_marks();
     const float chosen_room = room_beside(widths_);
     if (!kept_) widths_.nodes = before_heads + heads;
     const float room = room_beside(widths_);
@@ -330,7 +329,9 @@ class Gridder {
   }
 
   float second_in_front() const { return has_short_lane() ? kSecondInFreePlay : kSecondInFront; }
-  bool has_badges_left() const { return grid_.pitch < kSmallPitch + 6; }
+  bool has_badges_left() const {
+    return grid_.pitch < kSmallPitch + 6 || stage_.needs.highest_term.value > 9;
+  }
 
   // In each island, the nodes with the highest terms step forward, and a leader before a candidate.
   void choose_fronts() {
@@ -352,23 +353,6 @@ class Gridder {
         std::swap(forward[0], forward[1]);
       for (std::size_t i = 0; i < forward.size(); ++i) forward[i]->rank = i;
     }
-  }
-
-  // True if the picture says the node's term at the node that leads its island, or if it does not
-  // matter.
-  bool has_term_of_front(const Node& node) const {
-    const Content& content = stage_.content;
-    const bool all_alike = std::all_of(content.nodes.begin(), content.nodes.end(),
-                                       [&](const Node& other) { return other.term == node.term; });
-    if (node.term && all_alike && !is_free_play()) return true;
-    const Node* best = nullptr;
-    for (const Row& row : grid_.rows) {
-      const bool named = row.in_front() || (grid_.caption > 0 && row.node->steps_forward());
-      if (named && content.island_of(row.node->id) == content.island_of(node.id) &&
-          (best == nullptr || row.node->term > best->term))
-        best = row.node;
-    }
-    return node.term && (node.term->value == 0 || (best != nullptr && best->term == node.term));
   }
 
   // Rows that glided past each other would cover their cells. So a node glides only along its row,
@@ -409,7 +393,6 @@ class Gridder {
     look.r = grid_.r;
     look.within = std::min(grid_.pitch / 2, grid_.r + 11);
     look.badge_left = has_badges_left();
-    look.term_badge = !row.in_front() && !has_term_of_front(*row.node);
     // A crown needs the room above its node.
     const bool first_of_group =
         std::any_of(grid_.plates.begin(), grid_.plates.end(), [&](const Grid::Plate& plate) {
@@ -434,8 +417,9 @@ class Gridder {
     const float ahead = &row == grid_.rows.data() ? 0 : (&row - 1)->look.at.x - look.at.x;
     if (ahead > 0.5F && ahead < reach) look.badge_left = true;
     // A node that is only just stepping back has no room for a badge at its left.
-    if (grid_.lane > 0 && look.at.x < box_.x + look.r + 50)
-      look.badge_left = look.term_badge = false;
+    if (grid_.lane > 0 && look.at.x < box_.x + look.r + 50) look.badge_left = false;
+    // In a low row, a badge on the rim would reach the row above.
+    look.badge_right = !look.badge_left && grid_.pitch < kSmallPitch + 6;
     const float size = glided(stage_.glide, Glide::What::kNodeSize, row.node->id.value, look.r);
     if (!grid_.arriving) return;
     look.r = size;

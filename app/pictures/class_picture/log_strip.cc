@@ -12,22 +12,10 @@
 namespace picture {
 namespace {
 
-constexpr float kStripGap = 12, kAfterTerm = 14, kRoomyStrip = 500;
-
-// It stands for a command that is too long or not known, because a term alone means a no-op.
-constexpr const char* kLeftOutCommand = "[…]";
+constexpr float kStripGap = 12;
 
 std::string span_figures(std::uint64_t first, std::uint64_t last) {
   return std::to_string(first) + (first == last ? "" : "–" + std::to_string(last));
-}
-
-std::string cell_term(Term term) {
-  return words::tr("term {1}", term.value == 0 ? "?" : std::to_string(term.value));
-}
-
-std::string cell_command(const Log& log, std::uint64_t index) {
-  const auto found = log.commands.find(index);
-  return found == log.commands.end() ? kLeftOutCommand : found->second;
 }
 
 }  // namespace
@@ -81,12 +69,14 @@ float LogStrip::width_of(std::uint64_t first, std::uint64_t last) const {
   for (const Log* log : wish_.logs) {
     if (first == 1 && log->compacted > 0)
       width = std::max(width, brush_.width(words::tr("compacted"), kSmallestText));
-    const Stretch* entry = log->stretch_at(last);
-    if (first < last || entry == nullptr) continue;
-    const float term = brush_.width(cell_term(entry->term), kSmallestText);
-    const float command = brush_.width(cell_command(*log, last), kSmallestText, Font::kCode);
-    if (command == 0 || wish_.width > kRoomyStrip) width = std::max(width, term);
-    width = std::max(width, command + (wish_.with_terms ? term + kAfterTerm : 0));
+    const Stretch *oldest = log->stretch_at(first), *newest = log->stretch_at(last);
+    if (oldest == nullptr || newest == nullptr) continue;
+    float wanted =
+        term_part_width(newest->term) * real(std::min<std::ptrdiff_t>(newest - oldest + 1, 3));
+    if (const std::string* command = first == last ? log->command_at(last) : nullptr)
+      wanted += command->empty() ? brush_.width(words::tr("no-op"), kSmallestText, Font::kPlain)
+                                 : brush_.width(*command, kSmallestText, Font::kCode);
+    width = std::max(width, wanted);
   }
   return std::max(width, 28.0F) + 18;
 }
@@ -116,8 +106,8 @@ void LogStrip::draw_indexes(float y, std::uint64_t last, std::uint64_t strong) c
                     is_strong ? Font::kStrong : Font::kPlain, Anchor::kMiddle};
     const std::string figures = span_figures(span.first, span.last);
     std::string worded;
-    if (wish_.with_terms && span.first == span.last) worded = words::tr("entry {1}", figures);
-    if (!wish_.with_terms && span.first == 1) worded = words::tr("log {1}", figures);
+    if (wish_.names_entries && span.first == span.last) worded = words::tr("entry {1}", figures);
+    if (!wish_.names_entries && span.first == 1) worded = words::tr("log {1}", figures);
     const Box room{span.x - 3, y - 20, span.width + 6, 40};
     if (!brush_.try_label(centre_of(room), worded, type, room))
       brush_.try_label(centre_of(room), figures, type, room);
@@ -129,39 +119,37 @@ void LogStrip::draw_log(const Log& log, const Box& row, EntryState snapshot) con
   for (const Span& span : spans_) {
     const Stretch *oldest = log.stretch_at(span.first), *newest = log.stretch_at(span.last);
     if (oldest == nullptr || newest == nullptr) continue;
-    const scene::PartScope part(brush_.list(), scene::PartKind::kEntries,
-                                {.first = span.first, .last = span.last});
-    const Box box = place(span.first, span.last, row);
-    brush_.take({.box = box});
-    if (span.first == span.last) {
-      const std::string command = cell_command(log, span.last);
-      draw_cell(box, *newest, wish_.with_terms || command.empty() ? cell_term(newest->term) : "",
-                command);
-      continue;
-    }
-    // A fold has a thin cell for each stretch, and at least three if it has that many entries.
-    std::vector<Stretch> looks(oldest, newest + 1);
-    if (looks.size() < 3) {
-      looks = {*oldest, *newest};
-      if (span.last - span.first > 1)
-        looks.insert(looks.begin() + 1, *log.stretch_at((span.first + span.last) / 2));
-    }
-    // Too many stretches share one cell without a term.
-    if (7 * real(looks.size()) > box.w + 3) looks = {{.state = EntryState::kUntold}};
-    Box thin{box.x, box.y, (box.w + 3) / real(looks.size()) - 3, box.h};
-    for (const Stretch& look : looks) {
-      draw_entries(brush_, thin, look, {.blank = true});
-      thin.x += thin.w + 3;
+    Box box = place(span.first, span.last, row);
+    // A fold has a cell for each stretch. If they are too many, the oldest share one without a
+    // term.
+    const auto most =
+        static_cast<std::ptrdiff_t>((box.w + 3) / (term_part_width(newest->term) - 4));
+    std::vector<Stretch> parts(std::max(oldest, newest + 1 - std::max<std::ptrdiff_t>(most, 1)),
+                               newest + 1);
+    if (parts.front() != *oldest) parts.front() = {0, parts.front().last, {}, EntryState::kUntold};
+    parts.front().first = span.first;
+    parts.back().last = span.last;
+    box.w = (box.w + 3) / real(parts.size()) - 3;
+    for (const Stretch& part : parts) {
+      draw_entries(brush_, box, part,
+                   {.command = span.first == span.last ? log.command_at(span.last) : nullptr,
+                    .stacked = part.first < part.last && box.w > term_part_width(part.term) + 10});
+      box.x += box.w + 3;
     }
   }
 }
 
 void LogStrip::draw_snapshot(const Log& log, const Box& box, EntryState state) const {
   const scene::PartScope part(brush_.list(), scene::PartKind::kSnapshot);
-  const std::string word = words::tr("compacted"), term = cell_term(log.snapshot_term);
+  const std::string word = words::tr("compacted"),
+                    term = words::tr("term {1}", log.snapshot_term.value);
   brush_.take({.box = box});
-  if (state != EntryState::kCommitted)
-    return draw_cell(box, {.term = log.snapshot_term, .state = state}, word, "");
+  if (state != EntryState::kCommitted) {
+    draw_entries(brush_, box, {.term = log.snapshot_term, .state = state}, {.blank = true});
+    const Type ink{.color = brush_.colours().ink, .anchor = Anchor::kMiddle};
+    if (brush_.width(word, ink) + 4 <= box.w) brush_.text(centre_of(box), word, ink);
+    return;
+  }
   const Type type{kSmallestText, brush_.colours().second_ink, Font::kPlain, Anchor::kMiddle};
   const bool two_lines = box.h >= 60 && log.snapshot_term.value != 0 &&
                          std::max(brush_.width(word, type), brush_.width(term, type)) + 8 <= box.w;
@@ -170,31 +158,6 @@ void LogStrip::draw_snapshot(const Log& log, const Box& box, EntryState state) c
   const Point middle = centre_of(box);
   brush_.text({middle.x, middle.y - 13}, word, type);
   brush_.text({middle.x, middle.y + 13}, term, type);
-}
-
-void LogStrip::draw_cell(const Box& box, const Stretch& look, std::string word,
-                         std::string command) const {
-  const TermColours own = brush_.colours().of(look.term);
-  draw_entries(brush_, box, look, {.blank = true});
-  const bool solid = look.state == EntryState::kCommitted && look.term.value != 0;
-  Type type{28, solid ? own.on_fill : brush_.colours().ink};
-  const auto lead = [&] {
-    return brush_.width(word, type) + (word.empty() || command.empty() ? 0 : kAfterTerm);
-  };
-  const auto whole = [&] { return lead() + brush_.width(command, type.size, Font::kCode); };
-  if (whole() + 14 > box.w) type.size = kSmallestText;
-  if (whole() + 4 > box.w && !command.empty()) command = kLeftOutCommand;
-  if (whole() + 4 > box.w && wish_.with_terms && look.term.value != 0)
-    word = std::to_string(look.term.value);
-  if (whole() + 4 > box.w && look.term.value != 0) command.clear();
-  if (whole() + 4 > box.w || whole() == 0) return;
-  const Point start{centre_of(box).x - whole() / 2, centre_of(box).y};
-  if (look.state == EntryState::kDoomed)
-    brush_.box(box_around(centre_of(box), std::min(whole() + 10, box.w - 6), type.size), 6,
-               own.tint);
-  brush_.text(start, word, type);
-  brush_.text({start.x + lead(), start.y}, command,
-              {type.size, type.color, word.empty() ? Font::kCode : Font::kPlainCode});
 }
 
 void draw_pointer(const Brush& brush, std::vector<Point> points, const Edge& edge) {

@@ -19,7 +19,7 @@ class LogStrip {
     // These entries get their own columns first, then their neighbours. 0 stands for none.
     std::vector<std::uint64_t> named{};
     float x = 0, width = 0;
-    bool with_terms = false;  // a cell has its term before its command
+    bool names_entries = false;  // an index reads "entry 4" if it has room
   };
   // The brush and the logs must outlive the strip.
   LogStrip(const Brush& brush, Wish wish);
@@ -44,7 +44,6 @@ class LogStrip {
   float lay_out(const std::set<std::uint64_t>& ends);
   float width_of(std::uint64_t first, std::uint64_t last) const;
   void draw_snapshot(const Log& log, const Box& box, EntryState state) const;
-  void draw_cell(const Box& box, const Stretch& look, std::string word, std::string command) const;
 
   const Brush& brush_;
   Wish wish_;

@@ -67,7 +67,7 @@ float width_of_fields(const FieldRow& row) {
 LogStrip::Wish message_columns(const Stage& stage, const MessageCloseUp& message) {
   float left = 2 * kEndCircle + 20;
   LogStrip::Wish wish{.named = {message.receiver.pointed, message.sender.pointed},
-                      .with_terms = true};
+                      .names_entries = true};
   for (const MessageEnd* end : {&message.sender, &message.receiver}) {
     if (!stage.narrow) left = std::max({left, 237.0F, 112 + stage.brush.width(end->role, 28)});
     if (!end->node.log) continue;
@@ -178,7 +178,11 @@ class MessagePainter {
       return brush_.label({row.x + 90, y}, end.role, {28, c_.ink});
     }
     const bool crowned = above > 0 && node.role == Role::kLeader;
-    draw_node(brush_, node, {.at = {row.x + kEndCircle, y}, .r = r, .within = crowned ? 0 : r + 3});
+    draw_node(brush_, node,
+              {.at = {row.x + kEndCircle, y},
+               .r = r,
+               .within = crowned ? 0 : r + 3,
+               .term_badge = stage_.narrow});
     const std::string term = tr("term {1}", node.term ? std::to_string(node.term->value) : "?");
     const Type quiet{kSmallestText, c_.second_ink, Font::kPlain};
     if (!stage_.narrow) {
@@ -186,6 +190,8 @@ class MessagePainter {
         draw_highlight(brush_, {row.x + 84, y + 2, brush_.width(term, quiet) + 12, 29}, 8);
       brush_.label({row.x + 90, y - 14}, end.role, {28, c_.ink});
       brush_.label({row.x + 90, y + 16}, term, quiet);
+      brush_.take(
+          {MarkKind::kTerm, brush_.box_of({row.x + 90, y + 16}, term, quiet), false, node.id});
     }
     if (end.pointed > 0) {
       const bool in_snapshot = end.pointed <= node.log->compacted;

@@ -423,7 +423,7 @@ class InsidePainter {
     if (!is_inside(patch, panel) || !brush_.is_free(patch)) return;
     draw_highlight(brush_, patch, 10);
     brush_.label({x, centre_of(patch).y}, skipped.verdict(), type);
-    brush_.try_label({x, patch.y - 20}, skipped.remembered(), quiet(), panel);
+    brush_.try_label({x, patch.y - 20}, tr("skipped"), quiet(), panel);
   }
 
   float store_size() const {
@@ -511,10 +511,9 @@ class InsidePainter {
 
 }  // namespace
 
-std::string SkippedRepeat::remembered() const { return tr("last request: #{1}", request); }
-
 std::string SkippedRepeat::verdict() const {
-  return tr("entry {1} repeats #{2}: skipped", index, request);
+  return first == 0 ? tr("entry {1} repeats a request", index)
+                    : tr("entry {1} repeats entry {2}", index, first);
 }
 
 std::string entries_name(std::uint64_t first, std::uint64_t last) {

@@ -57,12 +57,11 @@ struct StoreLine {
 
 // An entry that has changed nothing, because it repeats its client's last request.
 struct SkippedRepeat {
-  std::uint64_t index = 0;    // 0: none
-  std::uint64_t request = 0;  // the client's own number for it
+  std::uint64_t index = 0;  // 0: none
+  std::uint64_t first = 0;  // the entry that it repeats; 0: that is not known
   bool operator==(const SkippedRepeat&) const = default;
 
-  std::string remembered() const;  // "last request: #3"
-  std::string verdict() const;     // "entry 5 repeats #3: skipped"
+  std::string verdict() const;  // "entry 5 repeats entry 3"
 };
 
 struct StateMachine {

@@ -1,5 +1,5 @@
 // Draws the cut links within an island of rows. Each has a red line of its own, so that its zigzag
-// never lies on a healthy one.
+// never lies on a healthy one. Slow and lossy links get their signs here, too.
 #include <algorithm>
 #include <cmath>
 #include <cstdlib>
@@ -27,7 +27,7 @@ class RowCuts {
     std::vector<Link> links, left_out;
     for (const auto& [from, to] : cut_links(stage_.content))
       links.push_back({grid_.row_of(from), grid_.row_of(to), stage_.content.is_cut(to, from)});
-    if (would_tangle(links) && write_rest(words_for_all(links))) return;
+    if (would_tangle(links) && write_rest(words_for_all(links), red_.color)) return;
     // Short arcs lie inside long ones. The links of the nodes in front come before all arcs.
     for (std::ptrdiff_t length = 0; length < std::ssize(grid_.rows); ++length) {
       for (const Link& link : links) {
@@ -41,9 +41,24 @@ class RowCuts {
     std::string rest;
     for (const Link& link : left_out)
       rest = rest.empty() ? words_for(link) : words::tr("{1}, {2}", rest, words_for(link));
-    if (!rest.empty() && (left_out.size() > kMostNamed || !write_rest(rest)))
-      write_rest(words::tr("{1} links cut", links.size()));
+    if (!rest.empty() && (left_out.size() > kMostNamed || !write_rest(rest, red_.color)))
+      write_rest(words::tr("{1} links cut", links.size()), red_.color);
     for (const Label& label : labels_) write(label);
+  }
+
+  // A link to a node in front has its band under the track. Words name all such links.
+  void draw_troubled_links() {
+    for (const TroubledLink& link : stage_.content.troubled_links) {
+      const Row *trunk = grid_.row_of(link.from), *row = grid_.row_of(link.to);
+      if (row->rank < trunk->rank) std::swap(trunk, row);
+      const Edge band = band_of(brush_, stage_.content, link);
+      if (trunk->rank == row->rank || band.width == 0) continue;
+      const Lane& lane = lane_of(*row);
+      lines_.add({way_from(grid_, trunk, lane.track).back(), {lane.end - 6, lane.track}}, band);
+    }
+    for (const std::string& text : troubled_link_words(stage_.content)) {
+      if (write_rest(text, brush_.pen().t.warn)) return;
+    }
   }
 
  private:
@@ -214,16 +229,16 @@ class RowCuts {
     }
   }
 
-  // Cuts that have no room for a line are named at the first free place.
-  bool write_rest(const std::string& text) const {
+  // Names links at the first free place.
+  bool write_rest(const std::string& text, Color color) const {
     const Box room{stage_.box.x, stage_.box.y, stage_.box.w, stage_.box.h + 16};
     const float below = std::min(grid_.plates.back().bottom + 20, room.bottom() - 14);
     for (const float y : {grid_.table.head, below}) {
       // In free play, the foot begins right below the rows.
       if (stage_.live && y != grid_.table.head) break;
-      for (int step = 0; step < 16; ++step) {
-        if (try_label_between(lines_, brush_, {room.x + real(step) * 40, y}, text,
-                              {.color = red_.color}, room))
+      for (int step = 0; step < 28; ++step) {
+        if (try_label_between(lines_, brush_, {room.x + real(step) * 40, y}, text, {.color = color},
+                              room))
           return true;
       }
     }
@@ -243,7 +258,9 @@ class RowCuts {
 }  // namespace
 
 void draw_cuts(const Stage& stage, const Grid& grid, std::vector<Lane>& lanes, Lines& lines) {
-  if (!stage.content.cuts.empty()) RowCuts(stage, grid, lanes, lines).draw();
+  RowCuts cuts(stage, grid, lanes, lines);
+  if (!stage.content.cuts.empty()) cuts.draw();
+  cuts.draw_troubled_links();
 }
 
 }  // namespace picture

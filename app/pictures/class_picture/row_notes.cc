@@ -10,7 +10,8 @@ constexpr float kNoteSize = 26, kLostCellGap = 14;
 
 float lost_cell_width(const Ruler& ruler, const Note& note) {
   if (note.lost_term.value == 0) return 0;
-  return std::max(107.0F, ruler.width(note.lost_command, 28, Font::kCode) + 28);
+  return std::max(107.0F, term_part_width(note.lost_term) +
+                              ruler.width(note.lost_command, 28, Font::kCode) + 28);
 }
 
 }  // namespace

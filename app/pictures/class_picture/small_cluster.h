@@ -1,5 +1,4 @@
-// The cluster in a narrow column beside an exhibit: each node, and the end of its log without
-// words.
+// The cluster in a narrow column beside an exhibit: each node, and the terms at the end of its log.
 #pragma once
 
 #include "app/pictures/signs/brush.h"

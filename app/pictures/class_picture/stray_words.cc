@@ -59,7 +59,7 @@ bool draw_stray_word(const Stage& stage, const Grid& grid, const Message& messag
         continue;
       brush.box(*box, kStrayHeight / 2, brush.colours().paper, {brush.colours().line, 2});
       brush.text({box->x + kAroundRoute, y}, route, type);
-      brush.take({.box = {box->x, box->y, before, box->h}});
+      brush.take({MarkKind::kBadge, {box->x, box->y, before, box->h}});
       token.draw(brush, {box->right() - token.width() / 2, y});
       return true;
     }

@@ -24,13 +24,16 @@ float scale_for(const Box& box) {
   return std::max(0.05F, std::min({roomy, box.w / 560, box.h / 330}));
 }
 
-void draw_desk_counts(const Brush& brush, const Box& room, const std::vector<Count>& counts) {
+void draw_desk_counts(const Brush& brush, const Box& room, const std::vector<Count>& counts,
+                      Lines& lines) {
   const float high = standing_count_size(false).y;
   if (room.w == 0 || high * real(counts.size()) > room.h) return;
   const float pitch = std::min(high + 24, room.h / real(std::max<std::size_t>(1, counts.size())));
   Box box{room.x + 20, room.bottom() - high - pitch * (real(counts.size()) - 1), room.w - 30, high};
   for (const Count& count : counts) {
+    if (!brush.is_free(box)) return;
     draw_standing_count(brush, box, count, false);
+    lines.avoid(box);
     box.y += pitch;
   }
 }
@@ -155,6 +158,12 @@ void DeskRoom::make_room_at_sides(bool has_clients) {
   }
 }
 
+void DeskRoom::cover_right(float width) {
+  covered = std::max(0.0F, width / scale - count.w);
+  if (width > 0) count.x = clients.right();
+  if (clients_in_row) clients.w -= covered;
+}
+
 DrawnRing draw_desk_ring(const scene::Pen& pen, const DeskRoom& room, Content content,
                          const DeskLook& look) {
   DrawnRing drawn{.content = std::move(content)};
@@ -164,17 +173,17 @@ DrawnRing draw_desk_ring(const scene::Pen& pen, const DeskRoom& room, Content co
   drawn.hits.reserve(drawn.marks.capacity());
   const Brush brush(pen, room.origin, room.scale, &drawn.marks);
   // A wide ring keeps room for the words beside its outer nodes.
-  RingRoom ring_room{room.ring, {}, std::clamp((room.ring.w - 760) / 2, 0.0F, 170.0F), look.glide};
+  RingRoom ring_room{room.ring, shown.sides(), std::clamp((room.ring.w - 760) / 2, 0.0F, 170.0F),
+                     look.glide, room.covered};
   const auto has_tag = [](const Node& node) { return !node.clock.empty(); };
   if (std::any_of(shown.nodes.begin(), shown.nodes.end(), has_tag))
     ring_room.margin = std::max(ring_room.margin, 70.0F);
-  for (const Island& island : shown.islands) ring_room.sides.push_back(island.nodes);
   Ring ring(brush, shown, ring_room, true);
   ring.draw_ground();
   mark_chosen_nodes(brush, look, ring.places());
   ring.draw_nodes(look.hovered.node == raft::kNoNode ? look.selected.node : look.hovered.node);
   add_links(brush, look, ring, drawn.hits);
-  draw_desk_counts(brush, room.count, shown.counts);
+  draw_desk_counts(brush, room.count, shown.counts, ring.lines());
   draw_members(brush, room, look.seats, ring);
   draw_desk_clients(brush, room, shown, ring);
   std::optional<std::vector<Message>> some;

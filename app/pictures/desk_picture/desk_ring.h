@@ -22,9 +22,12 @@ struct DeskRoom {
   // Makes room for the count, if the box is wide. A wide box also keeps the room of clients that
   // are yet to come, and a narrow one gives it only if it `has_clients`.
   void make_room_at_sides(bool has_clients);
+  // A pane lies over this much of the box. The ring stays if it can, and the count moves left.
+  void cover_right(float width);
 
   scene::Point origin;
   float scale = 1;
+  float covered = 0;                // see RingRoom
   scene::Box ring, clients, count;  // the last two may be empty
   bool clients_in_row = false;      // they stand below the ring, and not at its left
   std::size_t most_clients = 0;

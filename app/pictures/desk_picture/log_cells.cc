@@ -42,7 +42,7 @@ void draw_lone_entry(const Pen& pen, const Box& box, raft::Term term, picture::E
       std::min(text_size / picture::kSmallestText, box.w / (picture::term_part_width(term) - 8));
   picture::draw_entries(picture::Brush(pen, {box.x, box.y}, scale),
                         {0, 0, box.w / scale, box.h / scale}, {0, 0, term, state},
-                        {.command = command, .size = picture::kSmallestText, .with_term = true});
+                        {.command = command, .size = picture::kSmallestText, .shortens = true});
 }
 
 }  // namespace scene

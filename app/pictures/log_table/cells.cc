@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "app/pictures/log_table/table_parts.h"
 #include "app/pictures/scene/fitted_label.h"
@@ -15,6 +16,8 @@ namespace picture {
 namespace {
 
 using words::tr;
+
+constexpr float kBetweenStripes = 2;
 
 LogMark mark_of(EntryState state) {
   switch (state) {
@@ -89,7 +92,8 @@ class LogRow {
 
   void draw_cell(const Box& box, const Stretch& entries, CellLook look) {
     look.node = node_.id;
-    look.size = look.with_term ? kSmallestText : table_.text_size;
+    look.size = at_desk_ ? kSmallestText : table_.text_size;
+    look.shortens = at_desk_;
     look.skipped = entries.first == entries.last && log_.has_skipped(entries.first);
     draw_entries(c_.signs, c_.for_signs(box), entries, look);
     c_.see(mark_of(entries.state));
@@ -110,53 +114,44 @@ class LogRow {
     const float landed = glide == nullptr ? 1 : glide->drop(node_.id, column.first, stretch->term);
     box.y -= (1 - landed) * table_.gap / 2;
     c_.list.push_alpha(0.3F + 0.7F * landed);
-    draw_cell(box, entry,
-              {.command = column.wide ? log_.command_at(column.first) : nullptr,
-               .blank = column.opening,
-               .with_term = at_desk_ || c_.content.with_terms});
+    draw_cell(
+        box, entry,
+        {.command = column.wide && !column.opening ? log_.command_at(column.first) : nullptr});
     c_.list.pop_alpha();
-    if (column.opening) c_.brush.take({MarkKind::kEntries, box, false, node_.id, entry});
   }
 
-  // Where unlike entries share a column, each stretch is a stripe. At a desk, each has its term.
-  void draw_fold(const Column& fold) {
+  float least_stripe(const Column& fold) const {
     const Stretch* const newest = log_.stretch_at(std::min(fold.last, log_.last));
-    if (newest == nullptr) return;
-    const float between = at_desk_ ? 2 : 0;
-    const float least = at_desk_ ? term_part_width(newest->term) * table_.sign_scale + between : 0;
+    return term_part_width(newest == nullptr ? Term{} : newest->term) * table_.sign_scale +
+           kBetweenStripes;
+  }
+  std::vector<Stripe> stripes_in(const Column& fold) const {
+    return columns_.stripes(log_, fold, least_stripe(fold),
+                            c_.look.posts ? node_.commit.value_or(0) : 0);
+  }
+
+  // Where unlike entries share a column, each stretch is a stripe with its term.
+  void draw_fold(const Column& fold) {
     // What follows the compacted part within the fold keeps clear of it.
     bool follows = log_.compacted >= fold.first;
-    const auto draw_stripe = [&](const Stripe& stripe) {
-      const Stretch& entries = stripe.entries;
-      const float gap = std::exchange(follows, true) ? std::min(between, stripe.w / 2) : 0;
+    for (const auto& [entries, x, w] : stripes_in(fold)) {
+      const float gap = std::exchange(follows, true) ? std::min(kBetweenStripes, w / 2) : 0;
       const bool whole = entries.first == fold.first && entries.last == fold.last;
       const bool stacks = whole || (c_.look.counts_folds && entries.first < entries.last);
-      draw_cell({stripe.x + gap, row_.y, stripe.w - gap, table_.cell_h}, entries,
-                {.stacked = stacks && stripe.w > (at_desk_ ? least + 10 : 40),
-                 .with_term = at_desk_,
-                 .counted = c_.look.counts_folds});
-    };
-    const std::uint64_t commit = c_.look.posts ? node_.commit.value_or(0) : 0;
-    for (Stripe stripe : columns_.stripes(log_, fold, least)) {
-      // A committed entry may not be stored yet. The post must not cross such a stripe.
-      if (stripe.entries.first <= commit && commit < stripe.entries.last) {
-        stripe.w /= 2;
-        Stripe before = stripe;
-        before.entries.last = commit;
-        draw_stripe(before);
-        stripe.entries.first = commit + 1;
-        stripe.x += stripe.w;
-      }
-      draw_stripe(stripe);
+      draw_cell(
+          {x + gap, row_.y, w - gap, table_.cell_h}, entries,
+          {.stacked = stacks && w > least_stripe(fold) + 10, .counted = c_.look.counts_folds});
     }
-    if (at_desk_ || log_.last >= fold.last) return;
+    if (at_desk_ || log_.last >= fold.last || log_.last == log_.compacted) return;
     const Point end{end_ + 10, row_.y + table_.cell_h / 2};
     c_.brush.try_label(end, tr("to {1}", log_.last), {kSmallestText, c_.faint(), Font::kPlain},
                        {end.x, table_.panel.y, columns_.width() - end.x, table_.panel.h});
   }
 
   void draw_compacted_part() {
-    const Box box = box_of(1, log_.compacted);
+    Box box = box_of(1, log_.compacted);
+    if (const std::vector<Stripe> later = stripes_in(column_of(log_.compacted)); !later.empty())
+      box.w = later.front().x - box.x;
     draw_compacted(c_.signs, c_.for_signs(box), log_.snapshot_values);
     c_.brush.take(
         {MarkKind::kSnapshot, box, false, node_.id, {1, log_.compacted, log_.snapshot_term}});
@@ -189,27 +184,36 @@ class LogRow {
     c_.see(LogMark::kCommitPost);
   }
 
-  // A replaced entry lies below the new one, and a crashed one in the gap that it has left.
+  // A crashed entry lies in the gap that it has left. A replaced one lies below the new one in
+  // Step. Watch has no line for it, because the rows would move: there it follows the columns.
   void draw_former(const FormerEntry& entry) {
     constexpr float kReplacedHeight = 13, kCross = 13;
-    if (column_of(entry.index).is_fold() || (!entry.crash && row_.replaced == 0)) return;
+    if (column_of(entry.index).is_fold()) return;
     Box box = box_of(entry.index, entry.index);
-    if (!entry.crash) box = {box.x, row_.replaced, box.w, kReplacedHeight};
-    draw_former_frame(c_, box, entry.term, entry.crash);
     c_.see(entry.crash ? LogMark::kCrashed : LogMark::kReplaced);
+    if (!entry.crash && row_.replaced > 0) box = {box.x, row_.replaced, box.w, kReplacedHeight};
+    if (!entry.crash && row_.replaced == 0) {
+      const Box corner = box_around({box.right() - 3, box.y + 2}, 11, 11);
+      c_.brush.disc(centre_of(corner), corner.w / 2, c_.theme.panel);
+      scene::draw_icon(c_.brush.pen(), scene::Icon::kCross, centre_of(corner).x,
+                       centre_of(corner).y, c_.theme.danger, 0.7F);
+      c_.spots.push_back({TablePart::kFormer, node_.id, corner, entry.index});
+      box = {std::max(end_, columns_.width()) + 12, box.y, box.w + kCross, box.h};
+      if (box.right() > table_.logs_end - 4) return;
+    }
+    draw_former_frame(c_, box, entry.term, entry.crash);
     c_.spots.push_back({TablePart::kFormer, node_.id, box, entry.index});
-    if (entry.crash) end_ = std::max(end_, box.right());
+    if (box.y == row_.y) end_ = std::max(end_, box.right());
     const scene::Style style{.size = std::min(table_.text_size, kDeskText),
                              .color = c_.theme.ink2,
                              .face = scene::Face::kMono,
                              .anchor = Anchor::kMiddle};
     const float room = box.w - kCross - 3;
     const std::string term = std::to_string(entry.term.value);
-    std::string text = entry.command.empty() ? term : term + " " + entry.command;
-    if (c_.list.width(text, style) > room)
-      text = entry.command.empty() || room < 24
-                 ? term
-                 : scene::fitted_label(c_.list.measure(), entry.command, room, style);
+    const std::string text =
+        entry.command.empty() || room < c_.list.width(term + " x=1", style)
+            ? term
+            : scene::fitted_label(c_.list.measure(), term + " " + entry.command, room, style);
     if (c_.list.width(text, style) <= room)
       c_.list.text(box.x + kCross + room / 2, box.y + box.h / 2 + 0.35F * style.size, text, style);
   }

@@ -17,13 +17,10 @@ namespace {
 // Heights.
 constexpr float kRowsHead = 32, kRowsFoot = 4, kRowsLegend = 28;
 constexpr float kRowsPartition = 10, kLeastPartition = 5;  // between the rows of two islands
-constexpr float kReplacedLine = 16, kProgressLine = 8, kStoreLine = 18, kNoteLine = 18;
-constexpr float kLowRow = 20;  // equal nodes share a row rather than get lower ones
-constexpr float kLowestRow = 12;
+constexpr float kProgressLine = 8, kStoreLine = 18, kNoteLine = 18;
+constexpr float kLowRow = 20, kLowestRow = 12;
 constexpr float kStepHeadings = 37, kStepFoot = 22, kStepMarks = 20;
 constexpr float kStepRow = 50, kLowestStepRow = 44;
-
-constexpr std::size_t kNamesInRow = 4;  // more would take too much room from the cells
 
 RowGroups one_group(const Content& content) {
   RowGroups groups(1);
@@ -31,52 +28,16 @@ RowGroups one_group(const Content& content) {
   return groups;
 }
 
-// Returns a row for each node, in one group for each island.
+// Returns a row for each node, in one group for each side.
 RowGroups island_groups(const Content& content) {
   RowGroups groups;
   std::size_t count = 0;
-  for (const Island& island : content.islands) {
+  for (const std::vector<NodeId>& side : content.sides()) {
     groups.emplace_back();
-    for (const NodeId node : island.nodes) groups.back().push_back({node});
-    count += island.nodes.size();
+    for (const NodeId node : side) groups.back().push_back({node});
+    count += side.size();
   }
   return groups.size() > 1 && count == content.nodes.size() ? groups : one_group(content);
-}
-
-bool have_equal_values(const Node& a, const Node& b) {
-  return a.term == b.term && a.commit == b.commit && a.applied == b.applied;
-}
-
-// True if the node's row has a mark that is only about this node.
-bool needs_own_row(const TableLook& look, const Node& node) {
-  const Node* const before = look.before == nullptr ? nullptr : look.before->node(node.id);
-  return node.role == Role::kLeader || node.id == look.selected || node.covered || !node.log ||
-         !node.log->former.empty() || node.log->coming.last > 0 ||
-         (before != nullptr && !have_equal_values(*before, node));
-}
-
-bool have_equal_rows(const Node& a, const Node& b) {
-  return a.health == b.health && a.learner == b.learner && have_equal_values(a, b) &&
-         a.log == b.log && a.table == b.table && a.note == b.note;
-}
-
-std::vector<TableRow> merged_rows(const Content& content, const TableLook& look,
-                                  const std::vector<TableRow>& rows) {
-  std::vector<TableRow> out;
-  for (const TableRow& row : rows) {
-    const Node& node = *content.node(row.node);
-    const auto equal = std::find_if(out.begin(), out.end(), [&](const TableRow& above) {
-      const Node& other = *content.node(above.node);
-      return above.equals.size() + 1 < kNamesInRow && !needs_own_row(look, other) &&
-             have_equal_rows(node, other);
-    });
-    if (equal == out.end() || needs_own_row(look, node)) {
-      out.push_back(row);
-    } else {
-      equal->equals.push_back(row.node);
-    }
-  }
-  return out;
 }
 
 // Returns the height that each row has for its cells and its gap.
@@ -131,9 +92,8 @@ void place_watch_indexes(const Content& content, Table& table) {
   }
 }
 
-// Places the circle, the crown, `names` names and the term before each log.
-void place_watch_names(const Ruler& ruler, const Content& content, std::size_t names,
-                       Table& table) {
+// Places the circle, the crown, the name and the term before each log.
+void place_watch_names(const Ruler& ruler, const Content& content, Table& table) {
   constexpr float kBeforeNames = 31, kLeastNamedCell = 18;
   std::size_t letters = 2;
   std::uint64_t highest = 10;
@@ -142,14 +102,13 @@ void place_watch_names(const Ruler& ruler, const Content& content, std::size_t n
     highest = std::max(highest, node.term.value_or(Term{}).value);
   }
   const float name_w = 5 + 9 * real(letters);
-  table.name_w = names == 1 && letters == 2 && table.cell_h >= kLeastNamedCell ? 0 : name_w;
+  table.name_w = letters == 2 && table.cell_h >= kLeastNamedCell ? 0 : name_w;
   table.names = table.left + kBeforeNames;
-  const bool has_word = table.panel.w - name_w * real(names - 1) >=
-                        (table.place == StorePlace::kSqueezed ? 600.0F : 400.0F);
+  const bool has_word = table.panel.w >= (table.place == StorePlace::kSqueezed ? 600.0F : 400.0F);
   const std::string figure(std::to_string(highest).size(), '0');
   const float term = 4 + std::ceil(ruler.width(has_word ? words::tr("term {1}", figure) : figure,
                                                kDeskText, Font::kPlain));
-  table.logs = add_fields(table.names + name_w * real(names), {{Field::kTerm, term}}, table);
+  table.logs = add_fields(table.names + name_w, {{Field::kTerm, term}}, table);
 }
 
 // Sets the heights of cells, keys and texts.
@@ -178,23 +137,15 @@ void size_for_watch(const Ruler& ruler, const Content& content, const DeskPanel&
                  .between = kRowsPartition,
                  .marks = panel.progress ? kProgressLine : 0,
                  .store = table.place == StorePlace::kBelow ? kStoreLine : 0,
-                 .replaced = kReplacedLine,
                  .note = look.upright ? kNoteLine : 0,
                  .end = box.bottom()};
-  RowGroups groups = island_groups(content);
+  const RowGroups groups = island_groups(content);
   const auto pitch = [&] { return row_pitch(content, groups, lines, room); };
-  const bool merges =
-      panel.merges && !panel.progress && box.w >= 600 && pitch() + lines.store < kLowRow;
-  if (merges) {
-    for (std::vector<TableRow>& group : groups) group = merged_rows(content, look, group);
-  }
-  // In a low panel, first the replaced entries give way, and then the gaps of a partition.
-  constexpr float kLowestWithLines = 14;
-  if (pitch() < kLowestWithLines) lines.replaced = 0;
-  if (pitch() < kLowestWithLines) lines.between = kLeastPartition;
-  size_watch_rows(merges ? std::min(26.0F, pitch()) : pitch(), table);
+  constexpr float kLowestWithGaps = 14;
+  if (pitch() < kLowestWithGaps) lines.between = kLeastPartition;
+  size_watch_rows(pitch(), table);
   const Content& widest = panel.both == nullptr ? content : *panel.both;
-  place_watch_names(ruler, widest, merges ? std::min(nodes, kNamesInRow) : 1, table);
+  place_watch_names(ruler, widest, table);
   place_watch_indexes(widest, table);
   stack_rows(content, groups, lines, table);
   const bool has_all = !groups.back().empty() && table.row_of(groups.back().back().node) != nullptr;
@@ -300,7 +251,7 @@ RowsHeights watch_rows_heights(std::size_t nodes, bool progress) {
   const auto all = [rows](float budget, float least, float most) {
     return rows * std::clamp(std::floor(budget / rows), least, most);
   };
-  return {fixed + all(180, kLowRow, 30), fixed + all(156, kLowRow, 26), fixed + all(108, 13, 18)};
+  return {fixed + all(180, kLowRow, 30), fixed + all(156, kLowRow, 26), fixed + all(108, 15, 18)};
 }
 
 RowsHeights step_rows_heights(std::size_t nodes) {

@@ -12,7 +12,6 @@ struct DeskPanel {
   Density density = Density::kWatch;
   bool stores = true;       // false: only the logs
   bool progress = false;    // Watch keeps room for the leader's match and next below each log
-  bool merges = false;      // in Watch, equal nodes share a row if the panel is too low
   std::uint64_t first = 0;  // the index of the leftmost cell; 0: show the newest entries
   // The nodes of both branches, so that their rows get the same columns. Null: there is one branch.
   const Content* both = nullptr;

@@ -76,7 +76,7 @@ void draw_circle(const TableCanvas& c, const Node& node, float y) {
              .health = crowned || steps ? Health::kUp : node.health,
              .term = steps && stopped ? std::nullopt : node.term,
              .learner = node.learner},
-            {.r = own, .badge_right = true});
+            {.r = own, .term_badge = false, .badge_right = true});
   if (crowned)
     draw_crown(brush, {own + 5 + kCrown / 2, 0.3F * kCrown}, kCrown, node.without_majority);
   if (steps && node.id == c.look.selected)
@@ -88,9 +88,7 @@ void draw_names(const TableCanvas& c, const Node& node, const TableRow& row) {
   const float y = row.y + table.cell_h / 2;
   draw_circle(c, node, y);
   const Type type{table.text_size, node.health == Health::kDown ? c.faint() : c.theme.ink};
-  for (std::size_t i = 0; table.name_w > 0 && i <= row.equals.size(); ++i)
-    c.brush.text({table.names + table.name_w * real(i), y},
-                 i == 0 ? node.name : c.content.node(row.equals[i - 1])->name, type);
+  if (table.name_w > 0) c.brush.text({table.names, y}, node.name, type);
 }
 
 // Draws the note after the log, or else after the store, and the line that leads to the indexes.
@@ -116,7 +114,7 @@ void draw_note(const TableCanvas& c, const Node& node, const TableRow& row, floa
 
 void draw_partition_lines(const TableCanvas& c) {
   const Table& table = c.table;
-  for (std::size_t i = 1; i < table.groups.size(); ++i) {
+  for (std::size_t i = 1; i < table.groups.size() && c.content.islands.size() > 1; ++i) {
     const float y = (table.groups[i - 1].bottom - table.gap + table.groups[i].top) / 2 + 1;
     const Box line = c.for_signs({table.left, y, table.right - table.left, 0});
     draw_zigzag(c.signs, {line.x, line.y}, {line.right(), line.y}, 14);

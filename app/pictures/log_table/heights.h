@@ -5,8 +5,7 @@
 
 namespace picture {
 
-// In the least height, Watch lets equal nodes share a row. A partition or a replaced entry takes
-// its room from the rows, so that the picture above them keeps its size.
+// A partition takes its room from the rows, so that the picture above them keeps its size.
 struct RowsHeights {
   float roomy = 0, small = 0, least = 0;
 };

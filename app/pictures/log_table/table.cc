@@ -6,20 +6,6 @@
 #include "app/pictures/log_table/table_parts.h"
 
 namespace picture {
-namespace {
-
-bool has_replaced_entry(const Node& node) {
-  return node.log && std::any_of(node.log->former.begin(), node.log->former.end(),
-                                 [](const FormerEntry& entry) { return !entry.crash; });
-}
-
-void hit_in_row(const Table& table, const TableRow& row, Point p, TableHit& hit) {
-  const auto name = static_cast<std::size_t>(
-      std::max(0.0F, (p.x - table.names + 2) / std::max(table.name_w, 1.0F)));
-  hit.node = name >= 1 && name <= row.equals.size() ? row.equals[name - 1] : row.node;
-}
-
-}  // namespace
 
 const FieldColumn* Table::column_of(Field field) const {
   const auto found = std::find_if(fields.begin(), fields.end(),
@@ -28,9 +14,8 @@ const FieldColumn* Table::column_of(Field field) const {
 }
 
 const TableRow* Table::row_of(NodeId node) const {
-  const auto found = std::find_if(rows.begin(), rows.end(), [node](const TableRow& row) {
-    return row.node == node || std::count(row.equals.begin(), row.equals.end(), node) > 0;
-  });
+  const auto found = std::find_if(rows.begin(), rows.end(),
+                                  [node](const TableRow& row) { return row.node == node; });
   return found == rows.end() ? nullptr : &*found;
 }
 
@@ -40,8 +25,7 @@ Box Table::cells_of(const TableRow& row, std::uint64_t first, std::uint64_t last
 }
 
 float lines_below(const Node& node, const RowLines& lines) {
-  return lines.marks + lines.store + (has_replaced_entry(node) ? lines.replaced : 0) +
-         (node.note.text.empty() ? 0 : lines.note);
+  return lines.marks + lines.store + (node.note.text.empty() ? 0 : lines.note);
 }
 
 void stack_rows(const Content& content, const RowGroups& groups, const RowLines& lines,
@@ -59,11 +43,9 @@ void stack_rows(const Content& content, const RowGroups& groups, const RowLines&
       if (row.bottom > lines.end) return;
       table.groups.back().bottom = y = row.bottom + table.gap;
       if (node == nullptr) continue;
-      const float replaced = has_replaced_entry(*node) ? lines.replaced : 0;
       if (lines.marks > 0) row.marks = below + 4;
-      if (replaced > 0) row.replaced = below + lines.marks + 4;
-      if (lines.store > 0) row.store = below + lines.marks + replaced + 3;
-      table.rows.push_back(std::move(row));
+      if (lines.store > 0) row.store = below + lines.marks + 3;
+      table.rows.push_back(row);
     }
   }
 }
@@ -101,7 +83,7 @@ TableHit hit_table(const Table& table, Point p) {
   bool beside_log = true;
   for (const TableRow& row : table.rows) {
     if (p.y < row.y - 2 || p.y >= row.bottom + 6) continue;
-    hit_in_row(table, row, p, hit);
+    hit.node = row.node;
     beside_log = table.place != StorePlace::kBelow || p.y < row.store;
   }
   if (beside_log != (table.place == StorePlace::kBelow) && p.x >= table.store &&

@@ -37,11 +37,11 @@ struct KeyColumn {
 
 struct TableRow {
   NodeId node;
-  std::vector<NodeId> equals{};  // further nodes that share the row
-  float y = 0;                   // the top of its cells
-  float marks = 0;               // the top of the line with the leader's marks; 0: there is none
-  float replaced = 0;            // the top of its replaced entries; 0: they are not shown
-  float store = 0;               // the top of its store
+  std::vector<NodeId> equals{};
+  float y = 0;         // the top of its cells
+  float marks = 0;     // the top of the line with the leader's marks; 0: there is none
+  float replaced = 0;  // the top of its replaced entries; 0: they follow the columns
+  float store = 0;     // the top of its store
   float bottom = 0;
   float shown = 1;  // how far it has faded in
 };
@@ -110,7 +110,7 @@ struct RowLines {
   float caption = 0;  // above each group
   float between = 0;  // between two groups
   float marks = 0, store = 0;
-  float replaced = 0, note = 0;                   // only in the rows that have such a thing
+  float note = 0;                                 // only in the rows that have one
   float end = std::numeric_limits<float>::max();  // rows that would pass it are left out
 };
 // Returns the height of the lines below a node's cells.

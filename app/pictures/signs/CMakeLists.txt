@@ -6,6 +6,7 @@ raftarium_library(signs
   entry_signs.cc
   glide.cc
   kept_entries.cc
+  link_signs.cc
   mark.cc
   message_words.cc
   needs.cc

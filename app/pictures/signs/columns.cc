@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <cstddef>
+#include <utility>
 
 #include "app/pictures/signs/kept_entries.h"
 #include "app/pictures/signs/signs.h"
@@ -12,7 +13,7 @@ namespace picture {
 namespace {
 
 constexpr float kNarrow = 48, kWidestTerm = 84, kStack = 14, kEndlessRoom = 1e6F;
-constexpr float kRoomyCell = 107, kRoomyPad = 28, kRoomyGap = 10, kTightGap = 6;
+constexpr float kRoomyCell = 107, kRoomyPad = 28, kRoomyGap = 10, kTightGap = 6, kTightPad = 10;
 
 float digits_in(std::uint64_t number) { return number < 10 ? 1 : 1 + digits_in(number / 10); }
 
@@ -36,7 +37,11 @@ std::ptrdiff_t most_stripes(const Content& content, const Column& fold) {
     if (!node.log) continue;
     const Stretch* oldest = node.log->stretch_at(std::max(fold.first, node.log->compacted + 1));
     const Stretch* newest = node.log->stretch_at(std::min(fold.last, node.log->last));
-    if (oldest != nullptr && newest != nullptr) most = std::max(most, newest - oldest + 1);
+    if (oldest == nullptr || newest == nullptr) continue;
+    const std::uint64_t commit = node.commit.value_or(0);
+    const Stretch* posted = fold.has(commit) ? node.log->stretch_at(commit) : nullptr;
+    const bool is_split = posted != nullptr && commit < std::min(posted->last, fold.last);
+    most = std::max(most, newest - oldest + (is_split ? 2 : 1));
   }
   return std::min(most, kFew);
 }
@@ -53,8 +58,8 @@ Columns lined_up(std::vector<Column> columns, float gap) {
 }  // namespace
 
 struct ColumnChoice::Spacing {
-  float least = 0, pad = 16, gap = kTightGap;
-  bool bare_terms = false;  // an empty entry reads "2", and not "term 2"
+  float least = 0, pad = kTightPad, gap = kTightGap;
+  bool bare_terms = false;  // an empty entry shows only its term
   float widest_command = kEndlessRoom;
 };
 
@@ -74,11 +79,15 @@ std::pair<float, float> Columns::span(std::uint64_t first, std::uint64_t last) c
   return {edge(first, 0), edge(last, 1)};
 }
 
-std::vector<Stripe> Columns::stripes(const Log& log, const Column& fold, float least) const {
+std::vector<Stripe> Columns::stripes(const Log& log, const Column& fold, float least,
+                                     std::uint64_t commit) const {
   std::vector<Stripe> found;
   for (Stretch part : log.stretches) {
     part.first = std::max(part.first, fold.first);
     part.last = std::min(part.last, fold.last);
+    // A committed entry may not be stored yet, so its stretch may go on.
+    if (part.first <= commit && commit < part.last)
+      found.push_back({{std::exchange(part.first, commit + 1), commit, part.term, part.state}});
     if (part.first <= part.last) found.push_back({part});
   }
   if (found.empty()) return found;
@@ -87,10 +96,13 @@ std::vector<Stripe> Columns::stripes(const Log& log, const Column& fold, float l
   // A log that ends inside the fold may reach further than its share, but not the fold's end.
   if (last < fold.last)
     end = std::max(end, std::min(x + least * real(found.size()), fold.x + fold.w - least / 3));
+  // Likewise, they may take room from a compacted part before them.
+  if (first > fold.first)
+    x = std::min(x, std::max(end - least * real(found.size()), fold.x + least / 3));
   // What is committed stays apart from what is not.
-  const auto may_join = [](const Stripe& one, const Stripe& next) {
-    return (one.entries.state == EntryState::kCommitted) ==
-           (next.entries.state == EntryState::kCommitted);
+  const auto may_join = [commit](const Stripe& one, const Stripe& next) {
+    return one.entries.last != commit && (one.entries.state == EntryState::kCommitted) ==
+                                             (next.entries.state == EntryState::kCommitted);
   };
   while (least * real(found.size()) > end - x + 0.01F) {
     const auto pair = std::adjacent_find(found.begin(), found.end(), may_join);
@@ -144,10 +156,8 @@ ColumnChoice::ColumnChoice(const Ruler& ruler, const Content& content, Look look
   only_terms_ = !look.compact && !look.desk && lacks_commands && !has_commands;
   const float figure = digits_in(highest.value) * digit_;
   narrow_ = std::max(kNarrow, figure + 10);
-  term_ = ruler.width(words::tr("term {1}", ""), kSmallestText, Font::kPlain) + figure;
-  if (look.desk || content.with_terms) before_command_ = term_part_width(highest);
-  if (before_command_ > 0)
-    term_ = before_command_ + ruler.width(words::tr("no-op"), kSmallestText, Font::kPlain);
+  before_command_ = term_part_width(highest);
+  term_ = before_command_ + ruler.width(words::tr("no-op"), kSmallestText, Font::kPlain);
   if (compacted_ > 0)
     snapshot_ = ruler.width(words::tr("compacted"), kSmallestText, Font::kPlain) + 20;
 }
@@ -189,7 +199,7 @@ Column ColumnChoice::sized(Column column, const Spacing& spacing) const {
     const float count = look_.desk ? real(column.last - column.first + 1) : 1;
     column.w = std::max(column.w, std::ceil(snapshot_ * count / real(shortest_snapshot_)));
   }
-  if (folds && look_.desk) {
+  if (folds) {
     const float stripes = real(most_stripes(content_, column)) * (before_command_ + 5) + 12;
     column.w = std::max(column.w, std::min(stripes, spacing.widest_command));
   }
@@ -197,8 +207,10 @@ Column ColumnChoice::sized(Column column, const Spacing& spacing) const {
   Texts texts = only_terms_ ? Texts{} : texts_at(column.first);
   if (spacing.bare_terms && !std::binary_search(spoken_.begin(), spoken_.end(), column.first))
     texts.term = 0;
-  // Where room is short, a command of more than five letters gets the smallest text.
-  if (spacing.pad < kRoomyPad && texts.command > 3.3F * look_.text_size)
+  // Where room is short, a command of more than five letters gets the smallest text. At last, all
+  // do.
+  if (spacing.pad == kTightPad ||
+      (spacing.pad < kRoomyPad && texts.command > 3.3F * look_.text_size))
     texts.command *= kSmallestText / look_.text_size;
   column.wide = texts.command > 0 || texts.term > 0;
   if (texts.command > 0)
@@ -364,7 +376,8 @@ ColumnChoice::Plan ColumnChoice::scrolled_at_desk(const Spacing& spacing, float 
 
 Columns ColumnChoice::fit_at_desk(float room) const {
   constexpr float kWidestCommand = 200, kRoomForNote = 280, kRim = 36;
-  const Spacing tight{.gap = kRoomyGap, .widest_command = std::min(kWidestCommand, 0.4F * room)};
+  const Spacing tight{
+      .pad = 16, .gap = kRoomyGap, .widest_command = std::min(kWidestCommand, 0.4F * room)};
   Plan plan = look_.first != 0    ? scrolled_at_desk(tight, room)
               : look_.terms_first ? newest_with_terms_first(tight, room)
                                   : newest_at_desk(tight, room);
@@ -397,7 +410,7 @@ Columns ColumnChoice::fit(float room) const {
   if (real(last_) * kNarrow <= room && whole_width() <= room) {
     Spacing roomy{kRoomyCell, kRoomyPad, kRoomyGap};
     if (only_terms_) roomy = {term_cell_width(last_, room)};
-    if (look_.compact) roomy = {.pad = 18};
+    if (look_.compact) roomy = {.pad = 16};
     for (const Spacing& spacing : {roomy, headed, tight, Spacing{.bare_terms = true}}) {
       if (look_.compact && spacing.least > 0) continue;
       Plan plan = all_single(spacing);
@@ -423,9 +436,13 @@ float wanted_logs_width(const Ruler& ruler, const Needs& needs, float room) {
   if (needs.shows_only_terms())
     return real(needs.last) * (term_cell_width(needs.last, room) + kTightGap) - kTightGap;
   float width = real(needs.last) * (kRoomyCell + kRoomyGap) - kRoomyGap;
-  for (const auto& one : needs.commands)
-    width += std::max(0.0F,
-                      std::ceil(ruler.width(one.second, 28, Font::kCode)) + kRoomyPad - kRoomyCell);
+  const float part = term_part_width(needs.highest_term);
+  const float no_op =
+      std::floor(part + ruler.width(words::tr("no-op"), kSmallestText, Font::kPlain)) + 12;
+  for (const auto& one : needs.commands) {
+    const float cell = std::ceil(part + ruler.width(one.second, 28, Font::kCode)) + kRoomyPad;
+    width += std::max(0.0F, (one.second.empty() ? no_op : cell) - kRoomyCell);
+  }
   return width;
 }
 

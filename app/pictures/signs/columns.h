@@ -42,8 +42,9 @@ struct Columns {
   // REQUIRES: a column has `first`, and one has `last`.
   std::pair<float, float> span(std::uint64_t first, std::uint64_t last) const;
   // Returns what a log has in a fold. Each stripe is at least `least` wide. If there are too many
-  // for that, the oldest become one stripe without a term.
-  std::vector<Stripe> stripes(const Log& log, const Column& fold, float least = 0) const;
+  // for that, the oldest become one stripe without a term. A stripe ends at `commit`, for its post.
+  std::vector<Stripe> stripes(const Log& log, const Column& fold, float least = 0,
+                              std::uint64_t commit = 0) const;
 };
 
 class ColumnChoice {
@@ -51,7 +52,7 @@ class ColumnChoice {
   struct Look {
     float text_size = 28;  // of the commands
     bool compact = false;  // a cell is never wider than its text needs, so it keeps its width
-    // At a desk, a cell has its term beside its command, and the user can scroll.
+    // At a desk, a long command is cut, and the user can scroll.
     bool desk = false;
     bool terms_first = false;  // old entries give up their commands before any of them folds
     std::uint64_t first = 0;   // the single columns begin here; 0: they end with the newest entry

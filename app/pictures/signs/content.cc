@@ -56,6 +56,14 @@ std::size_t Content::island_of(NodeId id) const {
   return place;
 }
 
+std::vector<std::vector<NodeId>> Content::sides() const {
+  if (islands.size() == 1 && !healed.empty()) return healed;
+  std::vector<std::vector<NodeId>> all;
+  all.reserve(islands.size());
+  for (const Island& island : islands) all.push_back(island.nodes);
+  return all;
+}
+
 bool Content::is_cut(NodeId from, NodeId to) const {
   return std::count(cuts.begin(), cuts.end(), std::pair(from, to)) > 0 ||
          island_of(from) != island_of(to);

@@ -217,7 +217,7 @@ struct Island {
 // One direction of a link that is not cut, but does not carry its messages as usual.
 struct TroubledLink {
   NodeId from{}, to{};
-  bool held = false, lossy = false;
+  bool held = false, lossy = false, slow = false;
   std::string loss{};  // such as "1/4"; empty: not shown
   bool operator==(const TroubledLink&) const = default;
 };
@@ -317,6 +317,8 @@ struct Content {
   std::vector<Island> islands{};                  // a whole network is one island
   std::vector<std::pair<NodeId, NodeId>> cuts{};  // from and to, within an island
   std::vector<TroubledLink> troubled_links{};
+  // The islands of the last partition, after it has healed. The nodes keep their places in them.
+  std::vector<std::vector<NodeId>> healed{};
   std::vector<Count> counts{};
   std::vector<Client> clients{};
   std::size_t further_clients = 0;  // how many are left out
@@ -328,7 +330,7 @@ struct Content {
   // The islands that a drag would make. They lie under the rows, which keep their places.
   std::vector<Island> planned{};
   bool commands = true;     // false: the logs are not meant to show their commands
-  bool with_terms = false;  // the words compare terms, so each cell shows its term's number
+  bool with_terms = false;
   bool stores = false;      // shows each node's store beside its numbers
   bool numbers = false;     // shows each node's commit and applied index
   words::Phrase warning{};  // a mistake or a violation, which gives a red frame
@@ -338,6 +340,8 @@ struct Content {
   const Node* node(NodeId id) const;  // null if there is none
   // Returns the number of islands for an unknown node.
   std::size_t island_of(NodeId id) const;
+  // Returns the nodes in the order of their places, by the islands that they have now or have had.
+  std::vector<std::vector<NodeId>> sides() const;
   // True if this direction is cut, within an island or between two.
   bool is_cut(NodeId from, NodeId to) const;
 };

@@ -33,10 +33,10 @@ void draw_hatching(const Brush& brush, const Box& box) {
   }
 }
 
-// What a cell says: one text, or its term and a text beside it.
+// What a cell says after its term.
 struct CellWords {
-  std::string term{}, text{};
-  Type type{};  // of the text
+  std::string text{};
+  Type type{};
 };
 
 // Entries of several terms, or a trace's entry, may have no term.
@@ -45,80 +45,59 @@ std::string figure_of(const Stretch& entries) {
   return entries.first < entries.last ? "…" : "?";
 }
 
-// Returns the text that a cell would like to show, or "" if it has only its term.
 CellWords wanted_words(const Stretch& entries, const CellLook& look) {
-  const Type plain{.size = std::max(kSmallestText, 0.9F * look.size), .font = Font::kPlain};
+  const Type plain{.font = Font::kPlain};
   if (look.counted && entries.first < entries.last)
-    return {"", words::tr("{1} entries", entries.last - entries.first + 1), plain};
+    return {words::tr("{1} entries", entries.last - entries.first + 1), plain};
   if (look.command == nullptr) return {};
-  if (look.command->empty() && look.with_term) return {"", words::tr("no-op"), plain};
-  if (look.command->empty()) return {"", words::tr("term {1}", entries.term.value), plain};
+  if (look.command->empty()) return {words::tr("no-op"), plain};
   if (look.skipped)
-    return {"", "(" + *look.command + ")", {.size = look.size, .font = Font::kPlainCode}};
-  return {"", *look.command, {.size = look.size, .font = Font::kCode}};
+    return {"(" + *look.command + ")", {.size = look.size, .font = Font::kPlainCode}};
+  return {*look.command, {.size = look.size, .font = Font::kCode}};
 }
 
-CellWords term_alone(const Brush& brush, const Stretch& entries, const CellLook& look, float room) {
-  // Where no other cell has its term's number, one in a fold would read as an index.
-  if (look.counted && !look.with_term) return {};
-  std::string figure = look.with_term || entries.term.value != 0 ? figure_of(entries) : "?";
-  Type type{.size = kSmallestText, .font = Font::kPlainCode};
-  if (look.skipped && brush.width("(" + figure + ")", type) <= room)
-    return {"", "(" + figure + ")", type};
-  type.font = Font::kCode;
-  const float largest = look.with_term ? kSmallestText : std::min(32.0F, 1.15F * look.size);
-  for (const float size : {largest, kSmallestText}) {
-    type.size = size;
-    if (brush.width(figure, type) <= room) return {"", std::move(figure), type};
-  }
-  return {};
-}
-
-// Returns the first of a cell's possible words that fit.
+// Returns no text if the room is too small for it.
 CellWords words_within(const Brush& brush, const Stretch& entries, const CellLook& look,
                        float room) {
   CellWords words = wanted_words(entries, look);
-  if (words.text.empty()) return term_alone(brush, entries, look, room);
   const bool is_command = words.type.font != Font::kPlain;
-  if (look.with_term) {
-    const float rest = room - term_part_width(entries.term) - 4;
-    words.term = figure_of(entries);
-    if (is_command && rest >= kLeastCommand) {
-      // Most commands fit, and plain ones need not be measured to know that.
-      if (kFigure * real(words.text.size()) > rest || !characters::is_plain(words.text))
-        words.text = scene::fitted_label(brush.list().measure(), words.text, rest * brush.scale(),
-                                         brush.style(words.type));
-      return words;
-    }
-    return brush.width(words.text, words.type) <= rest ? words
-                                                       : term_alone(brush, entries, look, room);
-  }
-  if (brush.width(words.text, words.type) <= room - (is_command ? 4.0F : 14.0F)) return words;
+  // Most commands fit, and plain ones need not be measured to know that.
+  if (is_command && characters::is_plain(words.text) &&
+      kFigure * real(words.text.size()) * words.type.size / kSmallestText <= room)
+    return words;
+  if (brush.width(words.text, words.type) <= room) return words;
   words.type.size = kSmallestText;
-  return brush.width(words.text, words.type) <= room ? words
-                                                     : term_alone(brush, entries, look, room);
+  if (!is_command || !look.shortens || room < kLeastCommand)
+    return brush.width(words.text, words.type) <= room ? words : CellWords{};
+  words.text = scene::fitted_label(brush.list().measure(), words.text, room * brush.scale(),
+                                   brush.style(words.type));
+  return words;
 }
 
-// `plate` lies under each text, if it is visible.
-void write_on_cell(const Brush& brush, Box box, const CellWords& words, Term term, Color ink,
-                   Color plate) {
-  const auto write = [&](const Box& place, const std::string& text, Type type) {
-    type.color = ink;
-    type.anchor = Anchor::kMiddle;
-    if (plate.visible() && !text.empty())
-      brush.box(box_around(centre_of(place), std::min(brush.width(text, type) + 12, place.w - 5),
-                           std::min(type.size, place.h - 5)),
-                6, plate);
-    brush.text(centre_of(place), text, type);
+// `plate` lies under the texts, if it is visible.
+void write_on_cell(const Brush& brush, const Box& box, const Stretch& entries, const CellLook& look,
+                   Color ink, Color plate) {
+  const auto write = [&](const Box& place, const std::string& text, const Type& type) {
+    brush.text(centre_of(place), text, {type.size, ink, type.font, Anchor::kMiddle});
   };
-  if (!words.term.empty()) {
-    const float part = term_part_width(term);
-    write({box.x + 1, box.y, part, box.h}, words.term, {.font = Font::kPlainCode});
-    if (!plate.visible())
-      brush.box({box.x + part - 1, box.y + 0.18F * box.h, 1.8F, 0.64F * box.h}, 0, ink.faded(0.3F));
-    box = {box.x + part, box.y, box.w - part, box.h};
+  const float part = term_part_width(entries.term);
+  const CellWords words = words_within(brush, entries, look, box.w - part - 8);
+  std::string figure = figure_of(entries);
+  Type type{.size = entries.term.value < 100 ? look.size : kSmallestText, .font = Font::kCode};
+  if (plate.visible())
+    brush.box(
+        box_around(centre_of(box), words.text.empty() ? std::min(part + 4, box.w - 5) : box.w - 6,
+                   std::min(look.size, box.h - 5)),
+        6, plate);
+  if (!words.text.empty()) {
+    write({box.x + 1, box.y, part, box.h}, figure, type);
+    brush.box({box.x + part - 1, box.y + 0.18F * box.h, 1.8F, 0.64F * box.h}, 0, ink.faded(0.3F));
+    return write({box.x + part, box.y, box.w - part, box.h}, words.text, words.type);
   }
-  write(box, words.text, words.type);
+  if (look.skipped && brush.width("(" + figure + ")", type) <= box.w - 4)
+    figure = "(" + figure + ")";
+  if (brush.width(figure, type) > box.w - 4) type.size = kSmallestText;
+  if (brush.width(figure, type) <= box.w - 2) write(box, figure, type);
 }
 
 // The colours of what is committed. Without a term, it is grey.
@@ -189,16 +168,11 @@ void draw_entries(const Brush& brush, Box box, const Stretch& entries, const Cel
     box = {box.x + kStackEdges, box.y, box.w - kStackEdges, box.h};
   }
   const Color ink = draw_cell_ground(brush, box, entries);
-  if (look.with_term && !doomed)
+  if (!doomed)
     scene::hatch_term(brush.pen(), brush.placed(box), entries.term,
                       solid ? scene::TermGround::kFilled : scene::TermGround::kOutlined);
-  if (look.blank) return;
-  const CellWords words = words_within(brush, entries, look, box.w - 4);
-  write_on_cell(brush, box, words, entries.term, ink, doomed ? c.of(entries.term).tint : Color{});
-  // Without a text, a fold would look like an empty entry.
-  if (!look.counted || look.with_term || !words.text.empty() || box.w < 34) return;
-  for (const float x : {-9.0F, 0.0F, 9.0F})
-    brush.disc({centre_of(box).x + x, centre_of(box).y}, 2.5F, ink);
+  if (!look.blank)
+    write_on_cell(brush, box, entries, look, ink, doomed ? c.of(entries.term).tint : Color{});
 }
 
 void draw_commit_post(const Brush& brush, Point at, float cell_height) {

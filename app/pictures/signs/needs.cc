@@ -33,11 +33,14 @@ void add_message(Needs& needs, const Message& message) {
     known->reason = message.reason;
 }
 
-std::vector<std::vector<NodeId>> groups_of(const Content& content) {
-  std::vector<std::vector<NodeId>> groups;
-  groups.reserve(content.islands.size());
-  for (const Island& island : content.islands) groups.push_back(island.nodes);
-  return groups;
+// A leader of an older term is about to step down. A lane for it would move the logs just then.
+bool is_outdated_leader(const Content& content, const Node& node) {
+  const auto is_newer = [&](const Node& other) {
+    return other.steps_forward() && other.term > node.term &&
+           content.island_of(other.id) == content.island_of(node.id);
+  };
+  return node.role == Role::kLeader &&
+         std::any_of(content.nodes.begin(), content.nodes.end(), is_newer);
 }
 
 }  // namespace
@@ -47,13 +50,16 @@ void Needs::add(const Content& content) {
   for (const Node& node : content.nodes) {
     const auto place = std::lower_bound(nodes.begin(), nodes.end(), node.id);
     if (place == nodes.end() || *place != node.id) nodes.insert(place, node.id);
-    if (node.steps_forward() && ++in_front[content.island_of(node.id)] > 1) two_in_front = true;
+    const bool gives_way =
+        form == Form::kFreePlay && !wide_lane && is_outdated_leader(content, node);
+    if (node.steps_forward() && !gives_way && ++in_front[content.island_of(node.id)] > 1)
+      two_in_front = true;
     highest_term = std::max(highest_term, node.term.value_or(Term{}));
     if (node.log) add_log(*this, *node.log);
     if (!node.note.text.empty() && std::count(notes.begin(), notes.end(), node.note) == 0)
       notes.push_back(node.note);
   }
-  if (islands.empty() && content.islands.size() > 1) islands = groups_of(content);
+  if (islands.empty() && content.islands.size() > 1) islands = content.sides();
   for (const Highlight& highlight : content.highlights) last = std::max(last, highlight.last);
   for (const Message& message : content.messages) add_message(*this, message);
   for (const Client& client : content.clients) {
@@ -73,7 +79,9 @@ bool Needs::shows_only_terms() const {
 
 std::vector<std::vector<NodeId>> Needs::groups_for(const Content& content) const {
   std::vector<std::vector<NodeId>> groups =
-      content.islands.size() > 1 ? groups_of(content) : islands;
+      content.islands.size() > 1 || (form == Form::kFreePlay && !content.healed.empty())
+          ? content.sides()
+          : islands;
   if (groups.empty()) groups.emplace_back();
   // A node that comes later has its row already.
   for (const NodeId node : nodes) {

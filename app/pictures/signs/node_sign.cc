@@ -28,35 +28,56 @@ std::string term_figure(const Node& node) {
   return node.term ? std::to_string(node.term->value) : "?";
 }
 
-void draw_badge(const Brush& brush, const Node& node, const NodeLook& look) {
+Point corner_of(const NodeLook& look) {
+  return {look.at.x + std::max(std::clamp(look.r + 2, 30.0F, 33.0F), 0.8F * look.r),
+          look.at.y - std::max(26.0F, 0.7F * look.r)};
+}
+
+void draw_term_badge(const Brush& brush, const Node& node, const NodeLook& look) {
   const Palette& c = brush.colours();
-  const bool of_term = node.health == Health::kUp;
-  const float w =
-      std::max(2 * kBadge, of_term ? brush.width(term_figure(node), kSmallestText) + 10 : 0);
-  // A wide badge would reach the log.
-  const bool left = look.badge_left || w > 2 * kBadge;
-  Point at{look.at.x + std::max(std::clamp(look.r + 2, 30.0F, 33.0F), 0.8F * look.r),
-           look.at.y - std::max(26.0F, 0.7F * look.r)};
-  if (left) at = {look.at.x - look.r - 2 - w / 2, look.at.y};
-  if (look.badge_right) at = {look.at.x + look.r + 4 + w / 2, look.at.y};
+  const std::string figure = term_figure(node);
+  const float w = figure.size() == 1 ? 2 * kBadge : brush.width(figure, kSmallestText) + 10;
+  // A wide badge grows away from the log, unless a crown is in its way.
+  const bool grows_right = node.role == Role::kLeader && look.within == 0;
+  Point at = offset(corner_of(look), w / 2 - kBadge, grows_right ? 1 : -1, 0);
+  if (w > 2 * kBadge) at.y -= 5;
+  if (look.badge_left) at = {look.at.x - look.r - 2 - w / 2, look.at.y};
+  if (look.badge_right)
+    at = {look.at.x + look.r + (node.role == Role::kLeader ? 4.0F : 12.0F) + w / 2, look.at.y};
+  const bool beside = look.badge_left || look.badge_right;
   const Box box = box_around(at, w, 2 * kBadge);
-  Color fill = is_stopped(node) ? c.danger : c.ink;
-  if (of_term) fill = c.of(node.term.value_or(Term{})).edge;
-  if (left || look.badge_right) {
-    brush.box(box, kBadge, fill);
-  } else {
-    brush.disc(at, kBadge + 3, c.paper);
-    brush.disc(at, kBadge, fill);
-  }
-  brush.take({MarkKind::kBadge, box, !left, node.id});
-  brush.take({of_term ? MarkKind::kTerm : MarkKind::kRole, box, !left, node.id});
-  if (of_term)
-    return brush.text(at, term_figure(node), {.color = c.on_ink, .anchor = Anchor::kMiddle});
+  const auto fill = [&](const Box& part, Color color) {
+    if (figure.size() == 1) return brush.disc(at, part.h / 2, color);
+    brush.box(part, part.h / 2, color);
+  };
+  // Beside a small circle, a filled badge would look like another node.
+  const TermColours own = c.of(node.term.value_or(Term{}));
+  if (!beside) fill(box.inset(-3), c.paper);
+  fill(box, beside ? own.tint : own.edge);
+  for (const MarkKind kind : {MarkKind::kBadge, MarkKind::kTerm})
+    brush.take({kind, box, figure.size() == 1, node.id});
+  brush.text(at, figure, {.color = beside ? c.ink : c.on_ink, .anchor = Anchor::kMiddle});
+}
+
+// A cross, or two bars. It takes the side that the term leaves free.
+void draw_health_badge(const Brush& brush, const Node& node, const NodeLook& look) {
+  const Palette& c = brush.colours();
+  const bool is_small = look.term_badge && (look.badge_left || look.badge_right);
+  const float r = is_small ? std::clamp(look.r / 2, 10.0F, 14.0F) : kBadge, k = r / kBadge;
+  Point at = corner_of(look);
+  if (look.badge_right) at = {look.at.x + look.r + 4 + r, look.at.y};
+  if (is_small) at = {look.at.x + look.r + 17 - r, look.at.y - look.r + r};
+  if (look.term_badge && !look.badge_left) at.x = 2 * look.at.x - at.x;
+  if (!look.badge_left && !look.badge_right) brush.disc(at, r + 3, c.paper);
+  brush.disc(at, r, is_stopped(node) ? c.danger : c.ink);
+  for (const MarkKind kind : {MarkKind::kBadge, MarkKind::kRole})
+    brush.take({kind, box_around(at, 2 * r, 2 * r), true, node.id});
   for (const float side : {-1.0F, 1.0F}) {
     if (is_stopped(node)) {
-      brush.line({offset(at, 6, -1, side), offset(at, 6, 1, -side)}, {c.on_ink, 3.5F});
+      brush.line({offset(at, 6 * k, -1, side), offset(at, 6 * k, 1, -side)}, {c.on_ink, 3.5F * k});
     } else {
-      brush.line({offset(at, 1, 4.5F * side, -6), offset(at, 1, 4.5F * side, 6)}, {c.on_ink, 4});
+      brush.line({offset(at, k, 4.5F * side, -6), offset(at, k, 4.5F * side, 6)},
+                 {c.on_ink, 4 * k});
     }
   }
 }
@@ -151,10 +172,6 @@ std::string role_word(Role role) {
   return role == Role::kCandidate ? words::tr("candidate") : words::tr("pre-vote");
 }
 
-bool has_badge(const Node& node, const NodeLook& look) {
-  return node.health != Health::kUp || look.term_badge;
-}
-
 void draw_node(const Brush& brush, const Node& node, const NodeLook& look) {
   const scene::PartScope part(brush.list(), scene::PartKind::kNode, {node.id.value}, node.name);
   const Palette& c = brush.colours();
@@ -210,7 +227,8 @@ void draw_node(const Brush& brush, const Node& node, const NodeLook& look) {
     brush.take({MarkKind::kCrown, {at.x - w / 2, at.y - r + 1 - h, w, h}, false, node.id});
   }
   draw_name(brush, node, look, at, r, ink);
-  if (has_badge(node, look)) draw_badge(brush, node, look);
+  if (node.health != Health::kUp) draw_health_badge(brush, node, look);
+  if (look.term_badge) draw_term_badge(brush, node, look);
   if (!tight && look.rim_marks) draw_rim_marks(brush, node, at, r);
 }
 

@@ -22,23 +22,15 @@ std::string term_line(const Node& node) {
   return tr("term {1}", node.term ? std::to_string(node.term->value) : "?");
 }
 
-bool has_long_term(const Node& node) { return node.term > Term{9}; }
-
 NodeLook look_on_ring(const Ruler& ruler, const Node& node, float r) {
-  NodeLook look{.r = r};
-  if (!node.value.empty()) {
-    look.second_line = node.value;
-    look.second_font = Font::kCode;
-  } else if (node.health != Health::kDown && node.health != Health::kHalted) {
-    look.second_line = term_line(node);
-  }
+  NodeLook look{.r = r, .second_line = node.value.empty() ? term_line(node) : node.value};
+  if (!node.value.empty()) look.second_font = Font::kCode;
   // The circle is this wide at the foot of the second line.
   const float foot = 0.38F * r + 9, room = 2 * std::sqrt(r * r - foot * foot) - 3;
   if (r < kLeastForTwoLines ||
-      ruler.width(look.second_line, kSmallestText, look.second_font) > room) {
+      ruler.width(look.second_line, kSmallestText, look.second_font) > room)
     look.second_line.clear();
-    look.term_badge = node.value.empty() && node.term != Term{} && !has_long_term(node);
-  }
+  look.term_badge = look.second_line.empty() || !node.value.empty();
   return look;
 }
 
@@ -62,7 +54,7 @@ Ring::Ring(const Brush& brush, const Content& content, const RingRoom& room, boo
       on_desk_(on_desk),
       places_(ring_places(content, room)),
       lines_(brush),
-      bounds_(room.box) {}
+      bounds_(places_.room) {}
 
 void Ring::draw_ground() {
   const Color plate = brush_.colours().plate.faded(on_desk_ ? 0.55F : 1);
@@ -182,12 +174,7 @@ void Ring::draw_mesh() {
     for (std::size_t j = i + 1; j < nodes.size(); ++j) {
       const NodeId one = nodes[i].id, other = nodes[j].id;
       if (content_.is_cut(one, other) || content_.is_cut(other, one)) continue;
-      const auto loses = [&](const TroubledLink& link) {
-        return link.lossy && std::minmax(link.from, link.to) == std::minmax(one, other);
-      };
-      const bool lossy =
-          std::any_of(content_.troubled_links.begin(), content_.troubled_links.end(), loses);
-      lines_.add(way_between(one, other).part(0, 1), lossy ? Edge{thin.color, 2.5F, 13, 10} : thin);
+      lines_.add(way_between(one, other).part(0, 1), thin);
     }
   }
 }
@@ -275,11 +262,8 @@ void Ring::draw_labels(const Node& node) {
   const Palette& c = brush_.colours();
   const Type plain{kSmallestText, c.ink, Font::kPlain};
   std::vector<Line> lines;
-  if (look_on_ring(brush_, node, places_.r).second_line.empty()) {
+  if (look_on_ring(brush_, node, places_.r).second_line.empty())
     lines.push_back({node.value, {28, c.ink, Font::kCode}});
-    if (node.value.empty() && has_long_term(node) && places_.r >= kLeastForName)
-      lines.push_back({term_line(node), {.color = c.ink}});
-  }
   if (!node.title.empty()) {
     const bool calm = !node.steps_forward() && node.health == Health::kUp && node.word.empty();
     lines.push_back({node.title.text(),
@@ -369,6 +353,21 @@ void Ring::draw_caption(const Island& island) {
   }
 }
 
+// The words take the first free corner.
+void Ring::name_troubled_links() {
+  const Box& room = places_.room;
+  const Type type{.color = brush_.pen().t.warn};
+  for (const std::string& text : troubled_link_words(content_)) {
+    const Point size = size_of({{text, type}});
+    for (const float y : {room.y, room.bottom() - size.y}) {
+      for (const float x : {room.x, room.right() - size.x}) {
+        if (const Box box{x, y, size.x, size.y}; is_clear(box))
+          return draw_lines_of_text(box, x, {{text, type}});
+      }
+    }
+  }
+}
+
 void Ring::draw_labels() {
   for (const Island& island : content_.islands) {
     // A class may not have heard of majorities yet, so there the lesson's text names them.
@@ -380,9 +379,12 @@ void Ring::draw_labels() {
       if (node.steps_forward() == forward && places_.r >= kLeastForSmallName) draw_labels(node);
     }
   }
+  name_troubled_links();
   const Palette& c = brush_.colours();
   for (const TroubledLink& link : content_.troubled_links) {
     const Way way = way_between(link.from, link.to);
+    if (const Edge band = band_of(brush_, content_, link); band.width > 0)
+      lines_.add(way.part(0, 1), band);
     if (!link.loss.empty())
       label_near(way, 0.5F, {link.loss, {kRemarkText, c.second_ink, Font::kPlainCode}});
     const Box gate = box_around(beside(way.at(0.85F), way.from, way.to, 12), 14, 16);

@@ -76,6 +76,7 @@ class Ring {
   void draw_labels(const Node& node);
   bool label_island(const Island& island, const std::vector<Line>& lines);
   void draw_caption(const Island& island);
+  void name_troubled_links();
 
   // These are in ring_traffic.cc.
   Way client_way(std::uint64_t client, NodeId node) const;

@@ -110,6 +110,11 @@ RingPlaces ring_places(const Content& content, const RingRoom& room) {
     ring.r = std::max(2.0F, std::min(ring.r, apart / 3));
   }
   if (count > 5) fit_ellipse(units, room.margin, ring);
+  // The nodes move only as far as they must to stay in sight.
+  ring.room.w -= room.covered;
+  const float rim = ring.r + kRingRoom;
+  ring.rx = std::min(ring.rx, std::max(0.0F, ring.room.w / 2 - rim));
+  if (room.covered > 0) ring.centre.x = std::min(ring.centre.x, ring.room.right() - rim - ring.rx);
   const bool all_there = count == content.nodes.size();
   for (std::size_t i = 0; i < count; ++i) {
     const NodeId id = ring.order[i];

@@ -19,6 +19,7 @@ struct RingRoom {
   std::vector<std::vector<NodeId>> sides{};
   float margin = 0;        // stays free at the left and the right, for words and clients
   Glide* glide = nullptr;  // null: a still picture
+  float covered = 0;       // so much of the box is out of sight, at its right
 };
 
 // A red line through these points. It divides the island at the place `island` from the next one.

@@ -23,6 +23,11 @@ void draw_zigzag(const Brush& brush, Point from, Point to, float step);
 std::string cut_words(const Content& content, NodeId one, NodeId other);
 // Returns each link that has a cut once, in a direction that is cut.
 std::vector<std::pair<NodeId, NodeId>> cut_links(const Content& content);
+// The amber band under a slow or lossy link. It has no width for any other link.
+Edge band_of(const Brush& brush, const Content& content, const TroubledLink& link);
+// Returns wordings for the slow and the lossy links, the longest first: "n1→n3, n1→n4 slow", "2
+// links slow".
+std::vector<std::string> troubled_link_words(const Content& content);
 void draw_highlight(const Brush& brush, const Box& box, float radius);
 
 struct NodeLook {
@@ -32,10 +37,10 @@ struct NodeLook {
   float within = 0;
   std::string second_line{};  // below its name
   Font second_font = Font::kStrong;
-  bool term_badge = false;
-  bool badge_left = false;  // a badge stands left of the circle, not on it
-  bool badge_right = false;
-  bool rim_marks = true;  // false: the caller draws them in a line
+  bool term_badge = true;    // false: the term is written elsewhere
+  bool badge_left = false;   // the term stands left of the circle, not on its rim
+  bool badge_right = false;  // the sign of a stopped or paused node stands right of the circle
+  bool rim_marks = true;     // false: the caller draws them in a line
 };
 void draw_node(const Brush& brush, const Node& node, const NodeLook& look);
 // Draws the marks on the rim of a node's circle: a faulty disk, a clock of another speed, an own
@@ -45,25 +50,24 @@ void draw_rim_marks(const Brush& brush, const Node& node, Point centre, float r)
 // their box, whose left edge has its middle at `left`. Without such marks, its width is 0.
 Box marks_box(const Ruler& ruler, const Node& node, Point left);
 void draw_marks_in_line(const Brush& brush, const Node& node, const Box& box);
-// Returns true if draw_node() gives the node a badge.
-bool has_badge(const Node& node, const NodeLook& look);
+inline bool has_badge(const Node& /*node*/, const NodeLook& /*look*/) { return false; }
 // "leader", "candidate" or "pre-vote"
 std::string role_word(Role role);
 
-// A cell shows `command` if that is not null and fits, or else its term. Many entries get two thin
+// A cell shows its term, and then `command` if that is not null and fits. Many entries get two thin
 // edges before their cell if they are `stacked`.
 struct CellLook {
   NodeId node{};
   const std::string* command = nullptr;
   float size = 28;
   bool stacked = false;
-  bool blank = false;      // the caller writes on the cell, and leaves its mark
-  bool with_term = false;  // the term stays beside the command, which is shortened to fit
-  bool skipped = false;    // the store has skipped it as a duplicate
-  bool counted = false;    // many entries say how many they are, if that fits
+  bool blank = false;     // it has no text, and leaves no mark
+  bool shortens = false;  // a long command is cut to fit, and not left out
+  bool skipped = false;   // the store has skipped it as a duplicate
+  bool counted = false;   // many entries say how many they are, if that fits
 };
 void draw_entries(const Brush& brush, Box box, const Stretch& entries, const CellLook& look);
-// The room that a cell `with_term` takes before its command.
+// The room that a cell takes before its command.
 float term_part_width(Term term);
 // The post after a log's last committed entry. `at` is its middle.
 void draw_commit_post(const Brush& brush, Point at, float cell_height);

@@ -2,7 +2,6 @@
 // It only chooses columns and labels: a miss folds an entry, and never makes the picture wrong.
 #include <algorithm>
 #include <charconv>
-#include <set>
 #include <utility>
 
 #include "app/pictures/signs/kept_entries.h"
@@ -79,34 +78,6 @@ void add_quoted_writes(const sim::ClusterView& view, std::string text, picture::
   }
 }
 
-bool has_one_of(std::string_view text, std::initializer_list<std::string_view> parts) {
-  return std::any_of(parts.begin(), parts.end(), [text](std::string_view part) {
-    return text.find(part) != std::string_view::npos;
-  });
-}
-
-// The terms of nodes are in sight anyway, so only words about entries count.
-bool compares_terms(std::string_view text) {
-  return has_one_of(text, {"ntry", "ntries", "log", "条目", "日志"}) &&
-         has_one_of(text, {"term", "任期"}) &&
-         has_one_of(text,
-                    {"newer",    "older",        "old term",       "earlier term", "higher",
-                     "lower",    "same term",    "different term", "another term", "other term",
-                     "own term", "current term", "ends in",        "更新",         "更旧",
-                     "较新",     "较旧",         "旧任期",         "更高",         "更低",
-                     "相同",     "不同",         "自己任期",       "自己的任期",   "本任期",
-                     "当前任期"});
-}
-
-bool has_several_terms(const picture::Content& content) {
-  std::set<raft::Term> terms;
-  for (const picture::Node& node : content.nodes) {
-    if (!node.log) continue;
-    for (const picture::Stretch& stretch : node.log->stretches) terms.insert(stretch.term);
-  }
-  return terms.size() > 1;
-}
-
 }  // namespace
 
 void name_entries(const sim::ClusterView& view, std::string_view text, picture::Content& content) {
@@ -122,7 +93,6 @@ void name_entries(const sim::ClusterView& view, std::string_view text, picture::
   for (const picture::Client& client : content.clients) {
     if (client.hearing == picture::Hearing::kReads) quoted += "\n" + client.command;
   }
-  content.with_terms = content.commands && compares_terms(text) && has_several_terms(content);
   if (content.commands) add_quoted_writes(view, std::move(quoted), content);
   add_commands(view, content);
 }

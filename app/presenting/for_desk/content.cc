@@ -82,23 +82,24 @@ void sort_by_arrival(const sim::ClusterView& view, std::vector<Message>& message
                    [&](const Message& a, const Message& b) { return place_of(a) < place_of(b); });
 }
 
-void add_troubled_links(const sim::ClusterView& view, const RingLook& look,
-                        picture::Content& content) {
-  // If all links are held, none of them gets a sign.
-  const bool marks_held = !look.puzzle && !((look.inbox || look.bare) && are_all_links_held(view));
-  for (const sim::LinkView& link : view.links) {
-    const sim::Ratio loss = link.quality.loss;
-    const raft::NodeId from = link.from.node, to = link.to.node;
-    if (link.cut || (loss.numerator == 0 && !(link.held && marks_held)) || from == to ||
-        content.node(from) == nullptr || content.node(to) == nullptr)
-      continue;
-    picture::TroubledLink troubled{from, to, link.held && marks_held, loss.numerator > 0};
+// A desk has room for the rates of loss, and shows which links are held.
+void add_link_details(const sim::ClusterView& view, const RingLook& look,
+                      picture::Content& content) {
+  for (picture::TroubledLink& link : content.troubled_links) {
     // A preset gives all links the same rate, and one figure serves both directions.
-    const sim::LinkView* back = analysis::link_of(view, link.to, link.from);
-    const bool named_already = to < from && back != nullptr && back->quality.loss == loss;
-    if (troubled.lossy && view.network_preset.empty() && !named_already)
-      troubled.loss = std::to_string(loss.numerator) + "/" + std::to_string(loss.denominator);
-    content.troubled_links.push_back(std::move(troubled));
+    if (!link.lossy || !view.network_preset.empty()) continue;
+    const sim::Ratio loss = analysis::link_of(view, {link.from}, {link.to})->quality.loss;
+    const sim::LinkView* back = analysis::link_of(view, {link.to}, {link.from});
+    if (link.from < link.to || back == nullptr || back->cut || back->quality.loss != loss)
+      link.loss = std::to_string(loss.numerator) + "/" + std::to_string(loss.denominator);
+  }
+  // If all links are held, none of them gets a sign.
+  if (look.puzzle || ((look.inbox || look.bare) && are_all_links_held(view))) return;
+  for (const sim::LinkView& link : view.links) {
+    const raft::NodeId from = link.from.node, to = link.to.node;
+    if (link.held && !link.cut && from != to && content.node(from) != nullptr &&
+        content.node(to) != nullptr)
+      content.troubled_links.push_back({.from = from, .to = to, .held = true});
   }
 }
 
@@ -153,7 +154,7 @@ picture::Content desk_content(const Stage& stage, const RingLook& look, std::siz
   mark_nodes(stage, look, content);
   add_node_remarks(stage, look, content);
   if (content.islands.size() > 1 && !look.bare) add_island_remarks(view, content);
-  add_troubled_links(view, look, content);
+  add_link_details(view, look, content);
   add_desk_clients(stage, look, most_clients, content);
   if (look.skipping) steady_heartbeats(view, content.messages);
   if (look.inbox) sort_by_arrival(view, content.messages);

@@ -193,6 +193,7 @@ picture::Content rows_content(const sim::ClusterView& view, const Marks& marks,
   if (look.islands && look.density == picture::Density::kWatch) {
     for (std::vector<raft::NodeId>& nodes : analysis::islands_of(view))
       content.islands.push_back({std::move(nodes)});
+    content.healed = marks.last_partition;
   }
   const std::uint64_t last = picture::last_index_of(content);
   for (const std::uint64_t index : marks.pointed.entries) {
@@ -243,7 +244,7 @@ class DeskRows {
              .legend = wish.legend,
              .upright = wish.upright,
              .overview = wish.mouse.has_value()},
-        panel_{wish.box, wish.density, wish.stores, wish.progress, wish.merges, wish.first} {
+        panel_{wish.box, wish.density, wish.stores, wish.progress, wish.first} {
     const sim::NodeView* const leader = marking_leader(view, wish.selected);
     if (wish.density == picture::Density::kStep) look.foot = marks_sentence(leader, content);
     if (wish.before != nullptr) compare_with(*wish.before, leader);

@@ -24,7 +24,7 @@ struct LogsLook {
   bool legend = false;
   bool islands = true;  // Watch groups the rows by the parts of the network
   bool notes = true;    // a few words for each row, unless they would give an answer away
-  bool stores = true, progress = false, merges = false;
+  bool stores = true, progress = false;
   raft::NodeId selected{}, acting{};
   std::optional<scene::Point> mouse{};
   std::uint64_t first = 0;

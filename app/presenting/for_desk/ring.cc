@@ -22,8 +22,10 @@ bool needs_seats(const sim::ClusterView& view, const picture::Content& content) 
 picture::DrawnRing draw_ring(const scene::Pen& pen, const Stage& stage, const RingLook& look) {
   const sim::ClusterView& view = stage.view();
   if (look.box.w < 40 || look.box.h < 40) return {};
-  picture::DeskRoom room(look.box);
+  const scene::Box whole{look.box.x, look.box.y, look.box.w + look.covered, look.box.h};
+  picture::DeskRoom room(whole);
   if (look.clients) room.make_room_at_sides(!view.last_requests.empty());
+  room.cover_right(look.covered);
   picture::Content content = desk_content(stage, look, room.most_clients);
   picture::DeskLook desk{.selected = look.selected,
                          .hovered = look.hovered,
@@ -37,8 +39,8 @@ picture::DrawnRing draw_ring(const scene::Pen& pen, const Stage& stage, const Ri
   if (Motion* const motion = look.motion) {
     // In another box, the old places of the nodes mean nothing. But a new branch changes the height
     // a little, because the tape needs more room.
-    const scene::Box before = std::exchange(motion->box, look.box);
-    if (motion->reduced || before.w != look.box.w || std::abs(before.h - look.box.h) > 40)
+    const scene::Box before = std::exchange(motion->box, whole);
+    if (motion->reduced || before.w != whole.w || std::abs(before.h - look.box.h) > 40)
       motion->glide.jump();
     motion->glide.pass(motion->now - std::exchange(motion->drawn_at, motion->now));
     desk.glide = &motion->glide;

@@ -21,11 +21,13 @@ struct Motion {
   double drawn_at = 0;
   scene::Box box{};  // of the last picture
   picture::Glide glide{};
+  bool under_pointer = false;  // the pointer was on the ring when the right pane was last closed
   bool moving() const { return glide.moving(); }
 };
 
 struct RingLook {
   scene::Box box;
+  float covered = 0;    // the ring is laid out as if the box were so much wider
   bool bare = false;    // a page has its own text, so nodes and sides get no remarks
   bool clients = true;  // false: only their messages are drawn
   bool puzzle = false;  // all messages are held, and fly to where they wait

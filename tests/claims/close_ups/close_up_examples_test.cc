@@ -162,7 +162,7 @@ TEST(CloseUps, ALostAnswerHasItsClientAndTheRepeatIsMarkedOnlyIfItWasSkipped) {
     EXPECT_EQ(rows_of(session, subject).node(kN1)->note.text.text(),
               skips ? "skipped entry 4" : "");
     const Opened inside = opened(session, {kN1});
-    EXPECT_THAT(inside.all_text(), HasSubstr(skips ? "entry 4 repeats #2" : "s=aa"));
+    EXPECT_THAT(inside.all_text(), HasSubstr(skips ? "entry 4 repeats entry 3" : "s=aa"));
     EXPECT_EQ(inside.node().machine.skipped.index, skips ? 4U : 0U);
     expect_tidy(inside);
   }

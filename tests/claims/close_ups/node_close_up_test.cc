@@ -89,7 +89,10 @@ class RealRestart {
     const raft::EntryPtr repeat = now().log->entry({skipped.index});
     const kv::Command write = *kv::decode(repeat->data);
     const raft::Index written = now().rows->find(write.key)->second.index;
-    EXPECT_EQ(write.sequence, skipped.request);
+    if (skipped.first != 0) {
+      const kv::Command first = *kv::decode(now().log->entry({skipped.first})->data);
+      EXPECT_EQ(std::pair(first.client, first.sequence), std::pair(write.client, write.sequence));
+    }
     EXPECT_NE(written.value, skipped.index);
     EXPECT_LE(skipped.index, now().applied.value);
   }

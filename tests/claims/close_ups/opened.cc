@@ -52,8 +52,8 @@ std::string Opened::flaws(std::size_t frame) const {
     if (!message().checks.empty()) want(message().checks.back().text);
     want(message().answer.field);
   }
-  const std::string found =
-      flaws::of_layout(picture) + flaws::of_sizes(picture) + flaws::of_words(picture, wanted);
+  const std::string found = flaws::of_layout(picture) + flaws::of_sizes(picture) +
+                            flaws::of_terms(picture) + flaws::of_words(picture, wanted);
   return found.empty()
              ? ""
              : "at width " + std::to_string(static_cast<int>(picture.frame.box.w)) + ": " + found;

@@ -283,7 +283,7 @@ TEST_F(ThousandMoments, TheLogsOfWatchAndStepCanBeRead) {
       if (box.w == 0) continue;
       scene::DisplayList list(*fonts_);
       presenting::draw_logs({list, scene::dark_theme()}, stage.view(), stage.marks(),
-                            {.box = box, .legend = true, .merges = true});
+                            {.box = box, .legend = true});
       reading_.add(moment + ", " + desk.name, scene::unreadable(list, box));
     }
   });

@@ -212,42 +212,38 @@ void read_row_labels(LabelBook& book, Glance& g, const presenting::Stage& stage)
   scene::DisplayList list(measure);
   scene::Parts parts;
   list.keep_parts(parts);
-  // At every other event the panel is so low that equal nodes share a row.
+  // At every other event the panel is low.
   const float height =
       g.now % 2 == 0 ? 400 : 36 + 18 * static_cast<float>(stage.view().nodes.size());
   const picture::Table layout =
       presenting::draw_logs({list, scene::dark_theme()}, stage.view(), stage.marks(),
-                            {.box = {0, 0, 1440, height}, .notes = false, .merges = true});
+                            {.box = {0, 0, 1440, height}, .notes = false});
   for (const picture::TableRow& row : layout.rows) {
-    std::vector<NodeId> nodes = row.equals;
-    nodes.push_back(row.node);
-    for (const NodeId id : nodes) {
-      g.about = {id};
-      std::size_t keys = 0;
-      for (const scene::Shape& shape : list.shapes()) {
-        if (shape.kind != scene::ShapeKind::kText || shape.box.y <= row.y ||
-            shape.box.y > row.y + layout.cell_h)
-          continue;
-        const std::string text(list.text_of(shape));
-        const picture::TableHit hit = picture::hit_table(layout, {shape.box.x + 2, row.y});
-        if (text == "?") continue;
-        if (hit.key != nullptr) {
-          keys += text == "–" || text == "no " + hit.key->key ? 0U : 1U;
-          book.check("store", hit.key->key + " shows " + text, g);
-          book.check("value", name_of_color(shape.style.color) + " " + hit.key->key, g);
-        } else if (hit.part == picture::TablePart::kStore) {
-          book.check("store", text.starts_with('+') ? std::to_string(keys) + " keys " + text : text,
-                     g);
-        } else if (hit.part == picture::TablePart::kField && hit.field != picture::Field::kTerm) {
-          book.check("row", (hit.field == picture::Field::kCommit ? "commit " : "applied ") + text,
-                     g);
-        } else if (shape.part != 0 && hit.column != nullptr) {
-          read_cell_text(book, g, parts.all[shape.part - 1U], text,
-                         shape.style.face == scene::Face::kMono);
-        } else if (shape.box.x >= layout.fields.front().x - 1 &&
-                   shape.style.face == scene::Face::kSans) {
-          book.check("row", text, g);
-        }
+    g.about = {row.node};
+    std::size_t keys = 0;
+    for (const scene::Shape& shape : list.shapes()) {
+      if (shape.kind != scene::ShapeKind::kText || shape.box.y <= row.y ||
+          shape.box.y > row.y + layout.cell_h)
+        continue;
+      const std::string text(list.text_of(shape));
+      const picture::TableHit hit = picture::hit_table(layout, {shape.box.x + 2, row.y});
+      if (text == "?") continue;
+      if (hit.key != nullptr) {
+        keys += text == "–" || text == "no " + hit.key->key ? 0U : 1U;
+        book.check("store", hit.key->key + " shows " + text, g);
+        book.check("value", name_of_color(shape.style.color) + " " + hit.key->key, g);
+      } else if (hit.part == picture::TablePart::kStore) {
+        book.check("store", text.starts_with('+') ? std::to_string(keys) + " keys " + text : text,
+                   g);
+      } else if (hit.part == picture::TablePart::kField && hit.field != picture::Field::kTerm) {
+        book.check("row", (hit.field == picture::Field::kCommit ? "commit " : "applied ") + text,
+                   g);
+      } else if (shape.part != 0 && hit.column != nullptr) {
+        read_cell_text(book, g, parts.all[shape.part - 1U], text,
+                       shape.style.face == scene::Face::kMono);
+      } else if (shape.box.x >= layout.fields.front().x - 1 &&
+                 shape.style.face == scene::Face::kSans) {
+        book.check("row", text, g);
       }
     }
   }

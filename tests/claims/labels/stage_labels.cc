@@ -143,6 +143,19 @@ void add_link_labels(LabelBook& book) {
   book.claim("ring", "@–@ cut", [is_cut](const Said& s, Glance& g) {
     return is_cut(g, s.node(1), s.node(2)) && is_cut(g, s.node(2), s.node(1));
   });
+  book.claim("ring", "@→@ slow", [](const Said& s, Glance& g) {
+    const std::vector<sim::LinkView> links = g.cluster.view().links;
+    return std::any_of(links.begin(), links.end(), [&s](const sim::LinkView& link) {
+      return link.from.node == s.node(1) && link.to.node == s.node(2) &&
+             link.quality.delay.high > sim::ticks(2);
+    });
+  });
+  book.claim("ring", "all links lossy", [](const Said&, Glance& g) {
+    const std::vector<sim::LinkView> links = g.cluster.view().links;
+    return std::all_of(links.begin(), links.end(), [](const sim::LinkView& link) {
+      return link.from.client + link.to.client != 0 || link.quality.loss.numerator > 0;
+    });
+  });
   book.claim("ring", "+# clien@", [](const Said& s, Glance& g) {
     std::set<std::uint64_t> clients;
     for (std::uint64_t id = 1; id <= g.cluster.request_count(); ++id)
@@ -351,7 +364,9 @@ void read_ring(LabelBook& book, Glance& g, const presenting::Stage& stage, const
   for (const scene::Shape& shape : list.shapes()) {
     if (shape.kind != scene::ShapeKind::kText) continue;
     const std::string text(list.text_of(shape));
-    if (text.ends_with(" cut") || text.starts_with('+')) read("ring", text);
+    if (text.ends_with(" cut") || text.ends_with(" slow") || text.ends_with(" lossy") ||
+        text.starts_with('+'))
+      read("ring", text);
     // A caption is about the side of the node that a reader finds nearest.
     const auto away = [&shape](const auto& node) {
       return picture::distance(scene::Box{shape.box.x, shape.box.y - 12, shape.box.w, 12},

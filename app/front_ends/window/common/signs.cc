@@ -44,7 +44,7 @@ Piece marked(Piece piece, Draw draw) {
 void draw_blank_cell(const Pen& pen, scene::Point centre, raft::Term term,
                      picture::EntryState state) {
   picture::draw_entries(picture::Brush(pen, centre, 0.5F), picture::box_around({}, 38, 28),
-                        {0, 0, term, state}, {.blank = true, .with_term = true});
+                        {0, 0, term, state}, {.blank = true});
 }
 
 void draw_moment_sign(const Pen& pen, const session::Milestone& moment, float x, float y) {

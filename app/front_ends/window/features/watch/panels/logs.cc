@@ -235,15 +235,12 @@ picture::Table draw_table(PanelContext& c, Surface& s, const scene::Box& box,
                           picture::Density density) {
   LogsState& state = c.state.own<WatchState>().logs;
   const StepInWatch& step = c.part<StepInWatch>();
-  // A proof keeps the rows as they were drawn.
-  const bool regroups = !c.state.shown.has(Show::kProof);
   presenting::LogsLook look{
       .box = box,
       .density = density,
       .legend = c.state.legend && !c.state.shown.has(Show::kDemo) && !c.gui.picture,
-      .islands = regroups,
+      .islands = !c.state.shown.has(Show::kProof),  // a proof keeps the rows as they were drawn
       .progress = c.state.details,
-      .merges = regroups,
       .selected = c.state.selected_node(),
       .acting = step.acting_node(),
       .followed = step.followed_index(),

@@ -123,6 +123,9 @@ presenting::RingLook ring_look(PanelContext& c, scene::Box box, const scene::Box
                             .motion = &c.motion};
   if (state.playing)
     look.ticks_per_second = kTicksPerSecond * kSpeeds[static_cast<std::size_t>(state.speed)].factor;
+  // A click on the ring opens the pane. If the nodes then moved, the next click would miss.
+  if (c.layout.has_pane && c.motion.under_pointer && state.stage_view == StageView::kRing)
+    look.covered = c.layout.w - c.layout.stage.right();
   if (head.w > 0) look.request = state.headliner.headline().request;
   if (look.hovered.kind == scene::Target::Kind::kNone && !c.gui.picture)
     look.hovered = target_of_marked(c);
@@ -179,6 +182,7 @@ void draw_ring(PanelContext& c, Surface& s, const scene::Box& box,
   if (c.gui.picture) return;
   touch_clients(c, s, ring.marks);
   const Touch touch = s.touch("stage", look.box, true, false);
+  if (!c.layout.has_pane) c.motion.under_pointer = look.box.contains(s.mouse());
   const scene::Target over = touch.hovered ? scene::hit(hits, s.mouse()) : scene::Target{};
   if (cut_with_mouse(c, s, touch, ring, over)) return;
   const bool is_free =
