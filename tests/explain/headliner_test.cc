@@ -125,7 +125,7 @@ TEST(Headliner, AMessageThatWaitsForTheUserIsHeld) {
 }
 
 TEST(Headliner, BeforeItsSyncALeaderIsStoringItsOwnCopy) {
-  const Viewer v(kLedByN2 + "set sync-latency 5\nput x 1 via n2\nuntil last n2 = 2\ntick 0.1\n");
+  Viewer v(kLedByN2 + "set sync-latency 5\nput x 1 via n2\nuntil last n2 = 2\ntick 0.1\n");
   EXPECT_EQ(explain::headline_about(v.run.view(), explain::HeadlineTopic::kRequest).first.english(),
             "the write x=1 waits: n2 is storing its own copy");
 }

@@ -184,6 +184,13 @@ class LogRow {
     c_.see(LogMark::kCommitPost);
   }
 
+  void cross_corner(const Box& cell, std::uint64_t index) {
+    const Point at{cell.right() + 1, cell.y - 1};
+    c_.brush.disc(at, 4, c_.theme.panel);
+    scene::draw_icon(c_.brush.pen(), scene::Icon::kCross, at.x, at.y, c_.theme.danger, 0.7F);
+    c_.spots.push_back({TablePart::kFormer, node_.id, box_around(at, 12, 12), index});
+  }
+
   // A crashed entry lies in the gap that it has left. A replaced one lies below the new one in
   // Step. Watch has no line for it, because the rows would move: there it follows the columns.
   void draw_former(const FormerEntry& entry) {
@@ -193,11 +200,7 @@ class LogRow {
     c_.see(entry.crash ? LogMark::kCrashed : LogMark::kReplaced);
     if (!entry.crash && row_.replaced > 0) box = {box.x, row_.replaced, box.w, kReplacedHeight};
     if (!entry.crash && row_.replaced == 0) {
-      const Box corner = box_around({box.right() - 3, box.y + 2}, 11, 11);
-      c_.brush.disc(centre_of(corner), corner.w / 2, c_.theme.panel);
-      scene::draw_icon(c_.brush.pen(), scene::Icon::kCross, centre_of(corner).x,
-                       centre_of(corner).y, c_.theme.danger, 0.7F);
-      c_.spots.push_back({TablePart::kFormer, node_.id, corner, entry.index});
+      if (entry.index <= log_.last) cross_corner(box, entry.index);
       box = {std::max(end_, columns_.width()) + 12, box.y, box.w + kCross, box.h};
       if (box.right() > table_.logs_end - 4) return;
     }

@@ -110,11 +110,15 @@ RingPlaces ring_places(const Content& content, const RingRoom& room) {
     ring.r = std::max(2.0F, std::min(ring.r, apart / 3));
   }
   if (count > 5) fit_ellipse(units, room.margin, ring);
-  // The nodes move only as far as they must to stay in sight.
+  // To stay in sight, the ring gets narrower, and then it moves left.
   ring.room.w -= room.covered;
   const float rim = ring.r + kRingRoom;
   ring.rx = std::min(ring.rx, std::max(0.0F, ring.room.w / 2 - rim));
-  if (room.covered > 0) ring.centre.x = std::min(ring.centre.x, ring.room.right() - rim - ring.rx);
+  if (room.covered > 0) {
+    const float right = ring.room.right() - rim;
+    ring.rx = std::min(ring.rx, std::max(1.3F * ring.ry, right - ring.centre.x));
+    ring.centre.x = std::min(ring.centre.x, right - ring.rx);
+  }
   const bool all_there = count == content.nodes.size();
   for (std::size_t i = 0; i < count; ++i) {
     const NodeId id = ring.order[i];

@@ -25,7 +25,9 @@ picture::DrawnRing draw_ring(const scene::Pen& pen, const Stage& stage, const Ri
   const scene::Box whole{look.box.x, look.box.y, look.box.w + look.covered, look.box.h};
   picture::DeskRoom room(whole);
   if (look.clients) room.make_room_at_sides(!view.last_requests.empty());
+  const scene::Box count = room.count;
   room.cover_right(look.covered);
+  if (look.pane_closed) room.count = count;
   picture::Content content = desk_content(stage, look, room.most_clients);
   picture::DeskLook desk{.selected = look.selected,
                          .hovered = look.hovered,

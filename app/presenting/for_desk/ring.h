@@ -27,7 +27,7 @@ struct Motion {
 
 struct RingLook {
   scene::Box box;
-  float covered = 0;    // the ring is laid out as if the box were so much wider
+  float covered = 0;    // a pane takes so much room right of the box; the ring counts it as its own
   bool bare = false;    // a page has its own text, so nodes and sides get no remarks
   bool clients = true;  // false: only their messages are drawn
   bool puzzle = false;  // all messages are held, and fly to where they wait
@@ -41,7 +41,8 @@ struct RingLook {
   scene::Target selected{}, hovered{};
   raft::NodeId acting{};
   bool keyboard_focus = false;
-  Motion* motion = nullptr;                           // null: a still picture
+  bool pane_closed = false;  // the `covered` room is still in sight, so the count may stand there
+  Motion* motion = nullptr;  // null: a still picture
   const explain::Differences* differences = nullptr;  // from another branch
   raft::NodeId differs_first{};
   std::uint64_t request = 0;  // its client is drawn, however many there are

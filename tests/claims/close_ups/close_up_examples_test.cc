@@ -81,8 +81,7 @@ TEST(CloseUps, AnEntryWaitsBetweenCommitAndAppliedAndACrashStrikesOutTheMemory) 
   EXPECT_EQ(opened(session, {kN3}).node().memory, down.node().memory);
   EXPECT_THAT(up.all_text(), HasSubstr("commit hint 2"));
   for (const Opened* one : {&up, &down})
-    EXPECT_THAT(one->all_text(),
-                HasSubstr(one == &up ? "(the paper: no hint)" : "(the paper: no commit hint)"));
+    EXPECT_THAT(one->all_text(), HasSubstr("(the paper: no commit hint)"));
   give(session, "restart n3");
   EXPECT_THAT(opened(session, {kN3}).sentence(), HasSubstr("starts at the commit hint"));
   expect_tidy(up);

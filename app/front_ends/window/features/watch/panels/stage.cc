@@ -106,6 +106,20 @@ scene::Target target_of_marked(const PanelContext& c) {
   return {.kind = scene::Target::Kind::kLink, .from = marked.from, .to = marked.to};
 }
 
+// A click on the ring opens the pane. If the nodes then moved, the next click would miss. So the
+// ring keeps clear of the closed pane, and stays where it is when the pane opens.
+void keep_clear_of_pane(const PanelContext& c, presenting::RingLook& look) {
+  const Layout& l = c.layout;
+  if (l.tabbed || c.puzzle != nullptr || c.state.shown.has(Show::kStep)) return;
+  if (l.has_pane) {
+    if (c.motion.under_pointer) look.covered = l.pane.w;
+    return;
+  }
+  look.covered = layout_window(l.w, l.h, {.pane_width = c.state.pane_width}).pane.w;
+  look.box.w -= look.covered;
+  look.pane_closed = true;
+}
+
 // The ring begins below the head of the stage, if that lies in its box.
 presenting::RingLook ring_look(PanelContext& c, scene::Box box, const scene::Box& head) {
   const UiState& state = c.state;
@@ -123,9 +137,7 @@ presenting::RingLook ring_look(PanelContext& c, scene::Box box, const scene::Box
                             .motion = &c.motion};
   if (state.playing)
     look.ticks_per_second = kTicksPerSecond * kSpeeds[static_cast<std::size_t>(state.speed)].factor;
-  // A click on the ring opens the pane. If the nodes then moved, the next click would miss.
-  if (c.layout.has_pane && c.motion.under_pointer && state.stage_view == StageView::kRing)
-    look.covered = c.layout.w - c.layout.stage.right();
+  if (head.w > 0 && state.stage_view == StageView::kRing) keep_clear_of_pane(c, look);
   if (head.w > 0) look.request = state.headliner.headline().request;
   if (look.hovered.kind == scene::Target::Kind::kNone && !c.gui.picture)
     look.hovered = target_of_marked(c);
@@ -181,8 +193,10 @@ void draw_ring(PanelContext& c, Surface& s, const scene::Box& box,
   hits = std::move(ring.hits);
   if (c.gui.picture) return;
   touch_clients(c, s, ring.marks);
-  const Touch touch = s.touch("stage", look.box, true, false);
-  if (!c.layout.has_pane) c.motion.under_pointer = look.box.contains(s.mouse());
+  scene::Box area = look.box;
+  if (look.pane_closed) area.w += look.covered;
+  const Touch touch = s.touch("stage", area, true, false);
+  if (!c.layout.has_pane) c.motion.under_pointer = area.contains(s.mouse());
   const scene::Target over = touch.hovered ? scene::hit(hits, s.mouse()) : scene::Target{};
   if (cut_with_mouse(c, s, touch, ring, over)) return;
   const bool is_free =
