@@ -335,7 +335,9 @@ void Headliner::follow(const Now& now) {
   const std::uint64_t told = news_.told.event;
   Headline next = choose(now);
   if (const words::Phrase note = note_for_headline(now); !note.empty()) {
-    next = {note, {next.first}};
+    const bool adds_nothing = with_full_stop(note.capitalised().text()) ==
+                              with_full_stop(next.first.capitalised().text());
+    next = {note, adds_nothing ? next.next : std::vector{next.first}};
   } else if (!now.event.what.empty() &&
              (now.has_stepped || (next.first.empty() && !now.run.only_events))) {
     const bool is_surprise = !next.first.empty() && next.first == surprise_.first;

@@ -248,7 +248,7 @@ void draw_role(const Stage& stage, const Grid& grid, const Row& row, Lines& line
   const Node& node = *row.node;
   const NodeLook& look = row.look;
   float x = look.at.x + look.r + (node.role == Role::kLeader ? 18.0F : 26.0F);
-  if (has_badge(node, look)) x += 12;
+  if (look.badge_right) x += 30;
   const Box marks = marks_box(stage.brush, node, {x, look.at.y});
   if (marks.w > 0 && stage.brush.is_free(marks)) {
     draw_marks_in_line(stage.brush, node, marks);
@@ -285,12 +285,10 @@ void draw_remarks(const Stage& stage, const Grid& grid, const Row& row, Lines& l
 
 TableLook table_look(const Stage& stage) {
   const Content& content = stage.content;
-  // Where terms are compared, a fold shows its term, and not how many entries it has.
-  return {
-      .posts = content.numbers || stage.needs.form == Form::kFreePlay,
-      .counts_folds = content.commands && !content.with_terms && !stage.needs.shows_only_terms(),
-      .names_entries = stage.needs.form == Form::kRows,
-      .glide = stage.glide};
+  return {.posts = content.numbers || stage.needs.form == Form::kFreePlay,
+          .counts_folds = content.commands && !stage.needs.shows_only_terms(),
+          .names_entries = stage.needs.form == Form::kRows,
+          .glide = stage.glide};
 }
 
 }  // namespace

@@ -37,7 +37,6 @@ struct KeyColumn {
 
 struct TableRow {
   NodeId node;
-  std::vector<NodeId> equals{};
   float y = 0;         // the top of its cells
   float marks = 0;     // the top of the line with the leader's marks; 0: there is none
   float replaced = 0;  // the top of its replaced entries; 0: they follow the columns

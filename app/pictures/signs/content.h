@@ -330,7 +330,6 @@ struct Content {
   // The islands that a drag would make. They lie under the rows, which keep their places.
   std::vector<Island> planned{};
   bool commands = true;     // false: the logs are not meant to show their commands
-  bool with_terms = false;
   bool stores = false;      // shows each node's store beside its numbers
   bool numbers = false;     // shows each node's commit and applied index
   words::Phrase warning{};  // a mistake or a violation, which gives a red frame

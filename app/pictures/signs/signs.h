@@ -50,7 +50,6 @@ void draw_rim_marks(const Brush& brush, const Node& node, Point centre, float r)
 // their box, whose left edge has its middle at `left`. Without such marks, its width is 0.
 Box marks_box(const Ruler& ruler, const Node& node, Point left);
 void draw_marks_in_line(const Brush& brush, const Node& node, const Box& box);
-inline bool has_badge(const Node& /*node*/, const NodeLook& /*look*/) { return false; }
 // "leader", "candidate" or "pre-vote"
 std::string role_word(Role role);
 

@@ -164,6 +164,8 @@ void mark_wiped_disks(const Stage& stage, Content& content) {
 void add_network(const Stage& stage, Content& content) {
   const sim::ClusterView& view = stage.view();
   content.islands = islands_for_class(view, stage.covers());
+  content.healed = stage.marks().last_partition;
+  add_troubled_links(view, content);
   for (const sim::LinkView& link : view.links) {
     const raft::NodeId from = link.from.node, to = link.to.node;
     if (link.cut && from != to && content.node(from) != nullptr && !content.is_cut(from, to))
@@ -313,6 +315,7 @@ void keep_to_logs(Content& content) {
     return message.passage == picture::Passage::kLost || (is_cut && !answers);
   });
   content.cuts.clear();
+  content.healed.clear();
   content.islands = {{}};
   for (Node& node : content.nodes) {
     content.islands.front().nodes.push_back(node.id);

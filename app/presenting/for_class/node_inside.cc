@@ -6,6 +6,7 @@
 #include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/crash.h"
 #include "app/simulation/analysis/majority.h"
+#include "app/simulation/analysis/repeats.h"
 #include "app/simulation/analysis/stores.h"
 #include "app/simulation/teller/labels.h"
 #include "app/support/characters/line_breaks.h"
@@ -257,7 +258,8 @@ class InsideReader {
     for (const explain::RepeatedEntry& repeat : from_.stage.marks().repeats) {
       const std::uint64_t index = repeat.index.value;
       if (index <= applied && index + kLatest > applied && explain::has_skipped(node_, repeat))
-        out.skipped = {index, kv::decode(entry_of(node_, index)->data)->sequence};
+        out.skipped = {
+            index, analysis::entry_repeated_by(node_, repeat.index).value_or(raft::Index{}).value};
     }
   }
 

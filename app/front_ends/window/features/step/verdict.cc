@@ -175,7 +175,7 @@ void frame_wrong_values(const PanelContext& c, Surface& s, const picture::Table&
     const auto* value = std::get_if<scenario::ValueIs>(&part.predicate.what);
     if (value == nullptr || !part.to_blame) continue;
     for (const picture::TableRow& row : rows.rows) {
-      if (row.node != value->node && !analysis::lists(row.equals, value->node)) continue;
+      if (row.node != value->node) continue;
       for (const picture::KeyColumn& column : rows.keys) {
         if (column.key != value->key) continue;
         s.list().rect({column.x, row.store, column.w, rows.store_h}, 4, frame);
