@@ -105,6 +105,8 @@ struct Config {
   // Clear this if any member may have appended a change with conf_change_validation off. A later
   // change in the log then does not prove that an earlier one is committed.
   bool log_was_validated = true;
+  // The election timeout is always election_tick. This shows why paper 5.2 draws it at random.
+  bool equal_timeouts = false;
 };
 
 }  // namespace raft

@@ -50,6 +50,7 @@ constexpr std::array<Row, kMistakes> kRows = {{
     {"ask-before-sync", "a candidate asks for votes before its term and its log are on its disk"},
     {"read-before-apply", "a read is answered before its read index is applied"},
     {"expired-session-is-new", "a retry whose session has expired is taken for a new request"},
+    {"vote-not-stored", "a vote is never written to the disk, so a restart forgets it"},
 }};
 
 const Row& row(Mistake mistake) { return kRows.at(static_cast<std::uint8_t>(mistake)); }

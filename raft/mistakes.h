@@ -58,6 +58,7 @@ enum class Mistake : std::uint8_t {
   kAskBeforeSync,
   kReadBeforeApply,
   kExpiredSessionIsNew,
+  kVoteNotStored,
   // --- Retired bugs of the core
   kNewLeaderIgnoresLease,       // it commits while the old leader's lease may still run
   kLeaseOutlivesTransfer,       // an aborted transfer brings the lease back

@@ -41,6 +41,8 @@ void Raft::reconfigure(const Config& config) {
   const bool other_timeout = config_.election_tick != before.election_tick;
   if (other_timeout) limit_is_outdated_ = true;
   if (wrong(Mistake::kOldTimeoutStays)) limit_is_outdated_ = false;
+  if (config_.equal_timeouts && !before.equal_timeouts) timer_.limit = config_.election_tick;
+  if (!config_.equal_timeouts && before.equal_timeouts) limit_is_outdated_ = true;
   if (wrong(Mistake::kLeaseOutlivesSettings)) return;
   // No member may rely on a promise that is longer than this member's timeout (peer_breaks_lease).
   if (other_timeout) may_commit_at_ = std::min(may_commit_at_, ticks_ + config_.election_tick + 1);
@@ -124,6 +126,7 @@ std::vector<Message>& Raft::outbox_of(MessageType type, NodeId to) {
 void Raft::reset_timer() {
   timer_.elapsed = 0;
   timer_.limit = config_.election_tick + config_.rng.below(config_.election_tick);
+  if (config_.equal_timeouts) timer_.limit = config_.election_tick;
   // A node with a slow disk and a short timeout would win and step down for ever. From the second
   // time on, it doubles its timeout until a faster node wins.
   constexpr unsigned kMostDoublings = 10;

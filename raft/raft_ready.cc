@@ -48,6 +48,8 @@ void Raft::ready(Ready& out) {
   bool stores_vote = false;
   if (const HardState hard{term_, vote_, log_.committed()}; hard != told_hard_state_) {
     out.hard_state = hard;
+    // Mistake: leave the vote out, so that a restart forgets it.
+    if (wrong(Mistake::kVoteNotStored)) out.hard_state->vote = kNoNode;
     out.must_sync = hard.term != told_hard_state_.term || hard.vote != told_hard_state_.vote;
     stores_vote = out.must_sync && hard.vote != kNoNode;
     told_hard_state_ = hard;

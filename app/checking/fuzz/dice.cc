@@ -55,6 +55,8 @@ Dice::Dice(raft::Rng rng, std::uint64_t nodes)
   }
   const std::uint64_t options_in = pick<std::uint64_t>(rng_, {2, 4, 8});
   for (const sim::OptionValue& known : sim::option_values({}, raft::kNoNode)) {
+    // Correct Raft may never elect a leader with equal timeouts.
+    if (known.key == "equal-timeouts") continue;
     // A latency changes the order of events, and so matters together with everything else.
     const bool latency = known.key.ends_with("latency");
     const bool often = latency || (outdates_ && known.key == "election-tick");

@@ -29,6 +29,7 @@ std::string why_out_of_reach(std::string_view name) {
       is_one_of(Core::kAnyMessageResetsTimer, Core::kSkipsCommitted, Core::kLeadsItself)) {
     return "it needs a mistake, and Raft assumes that nodes follow its rules";
   }
+  if (name == "option equal-timeouts") return "correct Raft may then never elect a leader";
   if (is_one_of(Server::kReadsLocally)) return "a local read may be stale, so the swarm makes none";
   if (is_one_of(Core::kNoLeaderToForwardTo, Core::kForwardingOff, Core::kForwardsProposal))
     return "a server that does not lead refuses a write before its core sees it";

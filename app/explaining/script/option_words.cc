@@ -15,6 +15,7 @@ Phrase option_meaning(std::string_view key) {
   if (key == "answer-old-terms")
     return phrase("A node refuses a request of an older term, as in the paper.");
   if (key == "election-tick") return phrase("The election timeout, in ticks.");
+  if (key == "equal-timeouts") return phrase("All nodes wait equally long before an election.");
   if (key == "heartbeat-tick") return phrase("Ticks between two heartbeats.");
   if (key == "apply-latency") return phrase("Ticks between commit and apply.");
   if (key == "log-gc-count") return phrase("Compact at this many entries. 0 is never.");

@@ -53,6 +53,7 @@ Result<Cluster> Cluster::boot(ClusterConfig config, const std::vector<std::strin
   }
   config.options.resize(kMaxNodes);
   auto state = std::make_unique<State>();
+  state->first_options = config.options.front();
   state->config = std::move(config);
   state->owes_apply_remark = ignores_apply_latency(state->config);
   state->network_rng = raft::Rng(state->config.seed, static_cast<std::uint64_t>(Stream::kNetwork));

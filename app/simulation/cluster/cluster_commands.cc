@@ -400,6 +400,10 @@ class Executor {
     for (auto& slot : state_.nodes) {
       slot->disk.set_power_safe_overwrite(state_.options_of(slot->id).power_safe_overwrite);
       state_.schedule_apply(*slot);
+      // Timeouts are equal only if the nodes also tick together.
+      const bool is_named = command.node == raft::kNoNode || command.node == slot->id;
+      if (command.key == "equal-timeouts" && is_named && state_.runs(*slot))
+        state_.start_ticking(*slot);
     }
     reconfigure();
     return ok();

@@ -114,6 +114,7 @@ raft::Config Cluster::State::core_config(const NodeSlot& slot) const {
   core.step_down_on_removal = options.step_down_on_removal;
   core.conf_change_validation = options.conf_change_validation;
   core.answer_old_terms = options.answer_old_terms;
+  core.equal_timeouts = options.equal_timeouts;
   core.peer_checks_quorum = std::any_of(nodes.begin(), nodes.end(), [this](const auto& other) {
     return options_of(other->id).check_quorum;
   });
@@ -249,8 +250,8 @@ Status Cluster::State::check_members(const NodeSlot& slot) const {
 
 void Cluster::State::start_ticking(NodeSlot& slot) {
   const std::uint64_t draw = rng_of(Stream::kTickPhase, slot.id.value, slot.boots).below(1000);
-  const bool aligned = options_of(slot.id).aligned_ticks;
-  // Each node ticks at a random offset, unless `tick-phase aligned` is set.
+  const bool aligned = options_of(slot.id).aligned_ticks || options_of(slot.id).equal_timeouts;
+  // Each node ticks at a random offset, unless the ticks are aligned.
   slot.tick_base = aligned ? Instant{now.millis / 1000 * 1000} : now + Duration{draw};
   slot.tick_count = 0;
   schedule_tick(slot);
@@ -374,8 +375,8 @@ void Cluster::State::work_off(NodeSlot& slot) {
       if (round->last.value > 0) write.entries = entries_of(slot, round->first, round->last);
       const auto& store = static_cast<const storage::NodeStore&>(server.store());
       write.hard_state = {server.raft().term(), server.raft().vote(), store.hard_state().commit};
-      if (config.program) {
-        // A user's program may report a newer term or vote than the disk holds, so read the disk.
+      if (config.program || slot.mistakes.has(raft::Mistake::kVoteNotStored)) {
+        // Such a core may report a newer term or vote than the disk holds, so read the disk.
         if (const auto stored = server.store().initial_state()) {
           write.hard_state = stored->hard_state;
         }

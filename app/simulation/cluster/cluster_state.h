@@ -294,6 +294,7 @@ struct Client {
 // The part of a cluster that can be copied member by member.
 struct ClusterData {
   ClusterConfig config;
+  NodeOptions first_options;  // see ClusterView
   Instant now;
   std::uint64_t events = 0;
   std::uint64_t next_order = 1;

@@ -411,6 +411,7 @@ const ClusterView& Cluster::nodes_view() const {
 ClusterView Cluster::view() const {
   ClusterView view = nodes_view();
   view.config = state_->config;
+  view.first_options = state_->first_options;
   view.network_preset = state_->preset;
   view.partition = state_->partition;
   for (std::size_t i = 0; i < view.nodes.size(); ++i) {

@@ -119,6 +119,7 @@ constexpr std::array kOptions = {
         "election-tick", tr_later("a number of ticks from 2 to 1000000000, above heartbeat-tick")),
     number_option<&O::heartbeat_tick, 1>("heartbeat-tick",
                                          tr_later("a number of ticks from 1, below election-tick")),
+    core_only(switch_option<&O::equal_timeouts>("equal-timeouts")),
     core_only(switch_option<&O::pre_vote>("pre-vote")),
     core_only(switch_option<&O::check_quorum>("check-quorum")),
     core_only(number_option<&O::max_size_per_message, 0>("max-size-per-msg",

@@ -51,6 +51,7 @@ struct NodeOptions {
   Duration apply_latency{};    // how long committed entries wait before they are applied
   bool aligned_ticks = false;  // `set tick-phase aligned`
   bool power_safe_overwrite = false;
+  bool equal_timeouts = false;  // it also aligns the ticks
   bool operator==(const NodeOptions&) const = default;
 };
 

@@ -23,7 +23,7 @@ OtherSeed::OtherSeed(Cluster& cluster, std::uint64_t seed)
 void OtherSeed::redraw_timeouts() {
   if (state_.config.program) return;
   for (const auto& slot : state_.nodes) {
-    if (!slot->server) continue;
+    if (!slot->server || state_.options_of(slot->id).equal_timeouts) continue;
     kv::Core& core = slot->server->raft();
     if (std::exchange(generators_[slot->id], core.hidden_state()) == core.hidden_state()) continue;
     const std::uint64_t shortest = state_.options_of(slot->id).election_tick;

@@ -274,6 +274,7 @@ struct ClusterView {
 
   Position position;
   ClusterConfig config;
+  NodeOptions first_options;                   // those of n1 when the run began
   std::string network_preset;                  // empty once the user has changed a link
   std::vector<NodeView> nodes;                 // ordered by id
   std::vector<MessageView> messages;           // in flight or held, ordered by id

@@ -69,6 +69,7 @@ std::optional<AnyRule> rule_broken_by(raft::Mistake mistake) {
     case Mistake::kAskBeforeSync:          return Rule::kStartsElection;
     case Mistake::kVoteTwice:              return Rule::kVoteTaken;
     case Mistake::kVoteWithoutLogCheck:    return Rule::kLogOlder;
+    case Mistake::kVoteNotStored:
     case Mistake::kVoteNotDurable:         return Rule::kGrantsVote;
     case Mistake::kPreVoteCounts:          return Rule::kNoLongerCandidate;
     case Mistake::kVoteClearedOnStepDown:  return Rule::kCandidateYields;
