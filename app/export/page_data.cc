@@ -13,6 +13,7 @@
 #include "app/pictures/desk_picture/tape.h"
 #include "app/presenting/pictures.h"
 #include "app/presenting/stage.h"
+#include "app/presenting/what_if.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/session/line.h"
 #include "app/support/characters/json_writer.h"
@@ -207,6 +208,9 @@ void PageData::take_pictures(session::Session& session, const story::Scene* scen
   ring_.add(moments_, [&](const scene::Theme& theme, scene::DisplayList& list) {
     ring = presenting::draw_ring({list, theme}, stage_,
                                  {.box = kPageRing, .bare = true, .for_each_event = true});
+    if (scene == nullptr ||
+        (!scene->hides_mistakes && !scene->covers.hides(lesson::Coverable::kChecks)))
+      presenting::draw_badges_of({list, theme}, view, kPageRing);
   });
   sprites_.add(moments_, view, ring);
   const std::vector<std::uint64_t> before = std::exchange(quiet_numbers_, quiet_numbers_of(stage_));

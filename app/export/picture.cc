@@ -7,6 +7,7 @@
 #include "app/pictures/desk_picture/leadership.h"
 #include "app/presenting/caption.h"
 #include "app/presenting/for_class/close_ups.h"
+#include "app/presenting/what_if.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/session/line.h"
 #include "app/support/characters/line_breaks.h"
@@ -117,6 +118,7 @@ const scene::DisplayList& Picture::build(session::Session& session) {
   const scene::Box stage{0, head, page_.w, std::max(1.0f, page_.h - head - foot)};
   painter_.draw({list_, theme_}, session,
                 {.view = view_, .box = stage, .from = from_, .all_messages = all_messages_});
+  presenting::draw_badges_of({list_, theme_}, session.view(), stage);
   if (head > 0) draw_head(session, {0, 0, page_.w, head});
   draw_caption(session, {0, page_.h - foot, page_.w, foot}, note);
   return list_;

@@ -9,6 +9,7 @@
 #include "app/pictures/class_picture/exhibit.h"
 #include "app/pictures/class_picture/text_block.h"
 #include "app/pictures/scene/parts.h"
+#include "app/presenting/what_if.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/node_names.h"
@@ -320,6 +321,8 @@ void Slides::draw_view(const scene::Pen& pen, session::Session& session,
                  .plain = true,
                  .covers = scene.covers,
                  .pointed = presenting::pointed_by(&scene.focus)});
+  if (!scene.hides_mistakes && !scene.covers.hides(lesson::Coverable::kChecks))
+    presenting::draw_badges_of(pen, session.view(), box);
   list.pop_clip();
   const scene::Style foot{.size = 12, .color = theme_.ink3};
   list.text(kSlideMargin, size_.y - 14,

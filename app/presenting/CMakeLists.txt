@@ -40,6 +40,7 @@ raftarium_library(presenting
   lecture.cc
   live/class_offers.cc
   live/class_skip.cc
+  live/decide_again.cc
   live/fresh_start.cc
   live/next_headline.cc
   live/snapshot_remark.cc
@@ -59,5 +60,6 @@ raftarium_library(presenting
   stage.cc
   stops.cc
   way_in.cc
+  what_if.cc
 )
 target_link_libraries(presenting PUBLIC class_picture drawn exercises explain lesson log_drawings node_page scene session step story why)

@@ -11,6 +11,8 @@
 #include "app/presenting/live/class_offers.h"
 #include "app/presenting/live/fresh_start.h"
 #include "app/presenting/live/next_headline.h"
+#include "app/simulation/decisions/follow.h"
+#include "app/simulation/decisions/record.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/node_names.h"
 
@@ -27,6 +29,8 @@ struct Control {
     kPlay,
     kTick,
     kNext,
+    kStepBack,
+    kSheet,
     kAllNodes,
     kCloseUp,
     kAllColumns,
@@ -77,6 +81,20 @@ RunMoment run_moment_of(Venue& venue) {
   return {venue.runs(), session->active_branch(), session->position()};
 }
 
+bool can_reset(const Controls::Context& context) {
+  return context.lecture != nullptr ? context.lecture->improvises()
+                                    : WhatIf::can_reset(*context.venue.session());
+}
+
+Status step_back(session::Session& session) {
+  decisions::Reader reader = session.decisions();
+  const decisions::Decision* earlier =
+      decisions::previous_decision(reader, session.position().events, decisions::Rank::kTurn);
+  return session.seek(session::AtEvent{earlier == nullptr ? 0 : earlier->id.event});
+}
+
+QuickOffer tick_offer() { return {"tick", tr("Tick"), tr("Let one tick pass")}; }
+
 }  // namespace
 
 struct Controls::State {
@@ -84,14 +102,15 @@ struct Controls::State {
   ControlList more(const Context& context) const;
   ControlList of_node(const Context& context) const;
   Status start_time(const Context& context, Control::Deed deed);
+  Status press_in_sheet(const Context& context, std::string_view name);
   void play_tick(Venue& venue, sim::Duration by);
   void open(const Context& context, CloseUpOf what);
   void stop();
   void notice_turn(const Context& context);
 
   raft::NodeId chosen;
-  // The highest term and the leader when the chosen node went down.
-  std::optional<std::pair<raft::Term, raft::NodeId>> chosen_down_in;
+  bool has_sheet = false;
+  WhatIf what_if;
   bool keeps_layout = false;   // free play has the layout of the slide that it has left
   bool wants_columns = false;  // the lecturer has asked for the usual layout instead
   CloseUpOf close_up;
@@ -113,37 +132,42 @@ ControlList Controls::State::bar(const Context& context) const {
   ControlList all;
   const bool has_exhibit =
       can_act && follows_script(context) && context.lecture->press().sight.content.exhibit;
-  if (close_up || has_exhibit)
-    all.push_back({{"all-nodes", tr("All nodes"), tr("Show the whole cluster")}, kAllNodes});
-  const QuickOffer tick{"tick", tr("Tick"), tr("Let one tick pass")};
+  const Control all_nodes{{"all-nodes", tr("All nodes"), tr("Show the whole cluster")}, kAllNodes};
   if (close_up.message != 0 && can_act) {
+    all.push_back(all_nodes);
     for (QuickOffer& offer : class_message_offers(view, close_up.message))
       all.push_back({std::move(offer), kCommand, 1});
     // The receiver may need time for its disk.
-    if (!all[1].enabled()) all.push_back({tick, kTick, 2});
-    return all;
+    if (!all[1].enabled()) all.push_back({tick_offer(), kTick, 2});
+  } else {
+    if (can_act)
+      all.push_back({{"step-back", tr("Step back"), tr("Go to the previous stop")}, kStepBack, 1});
+    all.push_back({{"play", context.playing ? tr("Pause") : tr("Play"),
+                    tr("Start or stop time. Long waits are skipped")},
+                   kPlay,
+                   1});
+    all.push_back(
+        {{"next", tr("What happens next"), tr("Play up to the next headline")}, kNext, 1});
+    if (close_up || !can_act) all.push_back({tick_offer(), kTick, 1});
+    if (close_up || has_exhibit) all.push_back(all_nodes);
   }
-  all.push_back({{"play", context.playing ? tr("Pause") : tr("Play"),
-                  tr("Start or stop time. Long waits are skipped")},
-                 kPlay,
-                 1});
-  all.push_back({tick, kTick, 1});
-  all.push_back({{"next", tr("What happens next"), tr("Play up to the next headline")}, kNext, 1});
   if (!can_act) return all;
   if (const sim::NodeView* node = view.node(close_up.node)) {
     all.push_back({close_up_offer(*node), kCommand, 2});
-  } else if (!has_exhibit) {
+  } else if (!has_exhibit && !close_up) {
     // These buttons stand in pairs.
     int count = 0;
     for (QuickOffer& offer : class_bar_offers(view, chosen, class_sees_holds(context)))
       all.push_back({std::move(offer), kCommand, 2 + count++ / 2});
   }
+  all.push_back(
+      {{"what-if", tr("What if…"), tr("Change the world, or switch off a rule")}, kSheet, 5});
   return all;
 }
 
 ControlList Controls::State::more(const Context& context) const {
-  ControlList all;
-  if (context.venue.session() == nullptr || close_up) return all;
+  if (context.venue.session() == nullptr) return {};
+  ControlList all = {{tick_offer(), Control::Deed::kTick, 2}};
   for (QuickOffer& offer : class_more_offers(view_in(context.venue), chosen))
     all.push_back({std::move(offer)});
   if (keeps_layout) {
@@ -186,14 +210,8 @@ void Controls::State::notice_turn(const Context& context) {
   if (std::exchange(turn, now).value_or(now) != now) {
     chosen = {};
     close_up = {};
-    wants_columns = false;
+    wants_columns = has_sheet = false;
     stop();
-  }
-  // The buttons of a node that is down would lie over the election that follows.
-  if (chosen_down_in) {
-    const sim::ClusterView& view = view_in(context.venue);
-    if (*chosen_down_in != std::pair(view.term, view.leader)) chosen = {};
-    if (chosen == raft::kNoNode) chosen_down_in.reset();
   }
   if (context.playing || left_at != run_moment_of(context.venue)) stop();
 }
@@ -204,6 +222,7 @@ void Controls::State::open(const Context& context, CloseUpOf what) {
   stop();
   context.playing = false;
   chosen = {};
+  has_sheet = false;
   close_up = what;
 }
 
@@ -225,6 +244,7 @@ Status Controls::State::start_time(const Context& context, Control::Deed deed) {
   stop();
   if (std::exchange(context.playing, false) && deed == kPlay) return ok();
   RAFT_TRY(leave_script(context));
+  if (deed == kStepBack) return step_back(*context.venue.session());
   context.playing = deed == kPlay;
   if (deed == kTick) tick_end = view_in(context.venue).position.at + sim::ticks(1);
   if (deed == kNext) {
@@ -233,6 +253,28 @@ Status Controls::State::start_time(const Context& context, Control::Deed deed) {
   }
   left_at = run_moment_of(context.venue);
   return ok();
+}
+
+Status Controls::State::press_in_sheet(const Context& context, std::string_view name) {
+  if (name == kCloseSheetButton) {
+    has_sheet = false;
+    return ok();
+  }
+  const bool stands = !context.playing && !next && !tick_end;
+  stop();
+  chosen = {};
+  session::Session& session = *context.venue.session();
+  WhatIf& switches = context.what_if != nullptr ? *context.what_if : what_if;
+  if (name == kResetButton) {
+    if (!can_reset(context)) return Error{Code::kUnavailable, tr("You have changed nothing")};
+    context.playing = false;
+    return context.lecture != nullptr ? context.lecture->next(false) : switches.reset(session);
+  }
+  const WhatIf::Act plain = [&session](const sim::Command& one) { return session.act(one); };
+  const auto run = [&] {
+    return switches.press(session, name, stands, context.act ? context.act : plain);
+  };
+  return context.lecture != nullptr ? context.lecture->as_one_action(run) : run();
 }
 
 Controls::Controls() : state_(std::make_unique<State>()) {}
@@ -252,11 +294,25 @@ std::vector<Button> Controls::node_buttons(const Context& context) const {
   return buttons_of(state_->of_node(context), context);
 }
 
+picture::Sheet Controls::sheet(const Context& context) const {
+  if (!has_sheet() || context.venue.session() == nullptr) return {};
+  picture::Sheet sheet = what_if_sheet(view_in(context.venue), can_reset(context));
+  for (picture::SheetRow& row : sheet.rows) {
+    for (picture::ButtonFace& button : row.buttons)
+      button.what = lesson::with_names(button.what, wall_names_in(context));
+  }
+  return sheet;
+}
+
+bool Controls::has_sheet() const { return state_->has_sheet; }
+
 Status Controls::press(const Context& context, std::string_view name) {
   using enum Control::Deed;
   State& state = *state_;
   state.notice_turn(context);
   if (context.lecture != nullptr) context.lecture->arrive();
+  if (name.starts_with(kSheetPrefix) && context.venue.session() != nullptr)
+    return state.press_in_sheet(context, name);
   std::optional<Control> found;
   for (const ControlList& list :
        {state.bar(context), state.more(context), state.of_node(context)}) {
@@ -267,9 +323,14 @@ Status Controls::press(const Context& context, std::string_view name) {
   if (!found) return Error{Code::kNotFound, tr("There is no button “{1}” now", std::string(name))};
   if (!found->enabled())
     return Error{Code::kUnavailable, lesson::with_names(found->offer.what, wall_names_in(context))};
-  if (found->deed == kCommand)
-    return act(context, with_sequels(view_in(context.venue), *found->offer.command));
-  if (found->deed == kAllNodes) return close() ? ok() : leave_script(context);
+  if (found->deed == kCommand) return act(context, {*found->offer.command});
+  if (found->deed == kSheet) {
+    state.has_sheet = !state.has_sheet;
+    state.close_up = {};
+    return ok();
+  }
+  if (found->deed == kAllNodes)
+    return std::exchange(state.close_up, {}) ? ok() : leave_script(context);
   if (found->deed == kCloseUp) {
     open_node(context, state.chosen);
     return ok();
@@ -297,19 +358,11 @@ Status Controls::act(const Context& context, const std::vector<sim::Command>& co
     return ok();
   };
   RAFT_TRY(context.lecture != nullptr ? context.lecture->as_one_action(run) : run());
-  // A node that is down keeps its buttons, so that its restart takes one click.
-  const sim::ClusterView& view = view_in(context.venue);
-  const sim::NodeView* node = view.node(state_->chosen);
-  if (node == nullptr || node->state != sim::NodeState::kDown) state_->chosen = {};
-  state_->chosen_down_in = {view.term, view.leader};
+  state_->chosen = {};
   return ok();
 }
 
-void Controls::choose(raft::NodeId node) {
-  state_->chosen = node;
-  state_->chosen_down_in.reset();
-}
-
+void Controls::choose(raft::NodeId node) { state_->chosen = node; }
 raft::NodeId Controls::chosen() const { return state_->chosen; }
 
 void Controls::open_node(const Context& context, raft::NodeId node) {
@@ -321,7 +374,10 @@ void Controls::open_message(const Context& context, std::uint64_t id) {
 }
 
 bool Controls::has_close_up() const { return static_cast<bool>(state_->close_up); }
-bool Controls::close() { return static_cast<bool>(std::exchange(state_->close_up, {})); }
+bool Controls::close() {
+  return std::exchange(state_->has_sheet, false) || std::exchange(state_->close_up, {});
+}
+
 bool Controls::moving() const { return state_->next || state_->tick_end; }
 double Controls::ticks_per_second() const { return state_->speed; }
 
@@ -359,6 +415,8 @@ void Controls::show(const Context& context, const Stage& stage, Sight& sight) {
   if (state.close_up) {
     picture::Content content = content_of(stage, {.names = names, .numbers = true});
     content.warning = sight.content.warning;
+    content.violated = sight.content.violated;
+    content.changes = sight.content.changes;
     auto words = state.close_ups.show(stage, context.venue.session(), state.close_up, content);
     if (!words) {
       state.close_up = {};

@@ -1,5 +1,6 @@
 // What a lecturer can do to the class picture: the buttons, the chosen node, the open close-up,
-// Tick and "What happens next". Demo mode, a lecture and a room's desk only draw the buttons.
+// the sheet "What if…", and the steps in time. Demo mode, a lecture and a room's desk only draw the
+// buttons.
 #pragma once
 
 #include <cstdint>
@@ -11,6 +12,7 @@
 
 #include "app/presenting/caption.h"
 #include "app/presenting/venue.h"
+#include "app/presenting/what_if.h"
 
 namespace presenting {
 
@@ -36,7 +38,8 @@ class Controls {
     bool& playing;     // while it is set, the front end passes the time, and skips idle time
     // Runs a command, after Lecture::before_action(). Without it, the controls do both themselves.
     std::function<Status(const sim::Command&)> act{};
-    Secrets secrets{};  // a lecture knows its own
+    Secrets secrets{};          // a lecture knows its own
+    WhatIf* what_if = nullptr;  // set it if Watch has the sheet, too
   };
 
   Controls();
@@ -50,7 +53,10 @@ class Controls {
   std::vector<Button> more(const Context& context) const;
   // Those of the chosen node: at most six.
   std::vector<Button> node_buttons(const Context& context) const;
-  // Presses a button of these three lists. Errors: there is no such button, or it is disabled.
+  // It has no rows while it is closed.
+  picture::Sheet sheet(const Context& context) const;
+  bool has_sheet() const;
+  // Presses a button of these four. Errors: there is no such button, or it is disabled.
   Status press(const Context& context, std::string_view name);
   // Runs the commands as one action, which Lecture::back() takes back as a whole.
   Status act(const Context& context, const std::vector<sim::Command>& commands);
@@ -61,7 +67,7 @@ class Controls {
   void open_node(const Context& context, raft::NodeId node);
   void open_message(const Context& context, std::uint64_t id);
   bool has_close_up() const;
-  // Returns false if no close-up was open.
+  // Closes the sheet or the close-up. Returns false if neither was open.
   bool close();
 
   // --- Each frame, in this order

@@ -159,7 +159,7 @@ TEST(FreePlay, AViolationShowsWhatWasCommittedAndWhoLacksIt) {
   EXPECT_TRUE(run.play.words().alarmed);
   EXPECT_THAT(run.picture().text(), HasSubstr("Leader completeness is violated"));
   EXPECT_THAT(run.picture().text(), HasSubstr("leads without x=1"));
-  EXPECT_THAT(run.picture().text(), HasSubstr("Mistake on: vote-without-log-check"));
+  EXPECT_THAT(run.picture().text(), HasSubstr("Rule off: the log check"));
   EXPECT_THAT(run.play.content().highlights, testing::ElementsAre(picture::Highlight{2, 2}));
 }
 

@@ -151,7 +151,8 @@ std::string flaws_of_mistake(const Press& press, const picture::Content& content
       !has_word(sentence_of(press.words, false), "two nodes lead"))
     return "the words do not explain two leaders\n";
   const bool is_on = !view.nodes.front().mistakes.list().empty();
-  return press.is_answer && is_on && !has_word(press.shown, "Mistake on")
+  return press.is_answer && is_on && !has_word(press.shown, "Mistake on") &&
+                 !has_word(press.shown, "Rule off")
              ? "the answer does not say that a mistake is on\n"
              : "";
 }

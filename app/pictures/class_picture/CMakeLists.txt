@@ -26,5 +26,6 @@ raftarium_library(class_picture
   stray_words.cc
   text_block.cc
   traffic.cc
+  what_if_sheet.cc
 )
 target_link_libraries(class_picture PUBLIC log_table PRIVATE characters)

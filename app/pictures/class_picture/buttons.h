@@ -1,9 +1,8 @@
-// The buttons that lie on the class picture: the bar at its bottom, and a card beside a node. All
+// The buttons that lie on the class picture: the bar at its bottom, and a node's menu above it. All
 // boxes are in the units of the display list.
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,7 +10,7 @@
 
 namespace picture {
 
-enum class ButtonSign : std::uint8_t { kNone, kPlay, kPause, kBack };
+enum class ButtonSign : std::uint8_t { kNone, kPlay, kPause, kBack, kPrevious, kNext };
 
 struct ButtonFace {
   std::string name{}, label{};
@@ -23,6 +22,10 @@ struct ButtonFace {
   std::vector<std::string> other_labels{};
   bool ends_row = false;  // for the last button of a group
   scene::Box box{};
+  bool at_right = false;  // in a bar of one row, it and those after it stand at the right end
+  bool open = false;      // what it opens is in sight
+
+  bool is_only_sign() const { return sign == ButtonSign::kPrevious || sign == ButtonSign::kNext; }
 };
 
 struct ButtonSet {
@@ -31,11 +34,15 @@ struct ButtonSet {
   float scale = 1;   // as in Frame
 
   const ButtonFace* at(scene::Point point) const;  // null if there is none
-  void move_to(scene::Point corner);
 };
 
+inline scene::Box times(const scene::Box& box, float factor) {
+  return {box.x * factor, box.y * factor, box.w * factor, box.h * factor};
+}
+
 // Puts the groups into as many rows as they need, at the bottom of `room`. The buttons get a
-// smaller scale only if these rows do not fit.
+// smaller scale only if these rows do not fit. A single row begins at the left edge, so that its
+// first buttons keep their places whatever follows them.
 ButtonSet lay_bar(const scene::TextMeasure& measure, std::vector<ButtonFace> buttons,
                   const scene::Box& room, float scale);
 // `lit` is the name of the button under the pointer.
@@ -44,14 +51,11 @@ void draw_bar(const scene::Pen& pen, const ButtonSet& bar, const std::string& li
 scene::Box handle_box(const Frame& frame);
 void draw_handle(const scene::Pen& pen, const Frame& frame);
 
-// The card has two columns, and stands at (0, 0).
-ButtonSet lay_card(const scene::TextMeasure& measure, std::vector<ButtonFace> buttons, float scale);
-// True if a card in this box covers no log, node, crown or option.
-bool card_may_lie(const scene::Box& box, const Marks& marks);
-// Returns the best corner for the card near its node and inside `room`, if it may lie anywhere.
-std::optional<scene::Point> place_for_card(const ButtonSet& card, const Mark& node,
-                                           const Marks& marks, const scene::Box& room);
-void draw_card(const scene::Pen& pen, const ButtonSet& card, const Mark& node,
-               const std::string& lit);
+// A node's menu is a row that begins with the node's name. It always lies just above the bar, over
+// the sentence.
+ButtonSet lay_node_menu(const scene::TextMeasure& measure, std::vector<ButtonFace> buttons,
+                        const Frame& frame);
+void draw_node_menu(const scene::Pen& pen, const ButtonSet& menu, const std::string& node,
+                    const std::string& lit);
 
 }  // namespace picture

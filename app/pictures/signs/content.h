@@ -332,7 +332,9 @@ struct Content {
   bool commands = true;     // false: the logs are not meant to show their commands
   bool stores = false;      // shows each node's store beside its numbers
   bool numbers = false;     // shows each node's commit and applied index
-  words::Phrase warning{};  // a mistake or a violation, which gives a red frame
+  words::Phrase warning{};  // a mistake or a violation, which gives a red badge
+  bool violated = false;    // the warning names a violation, which also gives a red frame
+  words::Phrase changes{};  // the other switches of "What if…", which give a grey badge
   SharedExhibit exhibit{};  // the stage shows it in place of the cluster
   bool operator==(const Content&) const;
 
@@ -382,7 +384,8 @@ struct Words {
   // Free play shows its tick beside the headline. The newest client then stands there, too, and the
   // lower edge stays empty for the bar.
   std::optional<Clock> clock{};
-  bool above_bar = false;  // the picture leaves bar_box() empty, also without a clock
+  bool above_bar = false;     // the picture leaves bar_box() empty, also without a clock
+  bool beside_sheet = false;  // the words leave the room of the sheet "What if…" empty
   // The run is on its way to these words. They keep their room, but are not shown yet.
   bool to_come = false;
   // The headline and the options once more, as far as they have styles.

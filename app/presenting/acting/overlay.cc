@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "app/pictures/class_picture/head.h"
 #include "app/pictures/signs/palette.h"
 #include "app/support/words/tr.h"
 
@@ -18,27 +19,31 @@ using words::tr;
 
 // The overlay's own buttons and groups. The groups of Controls are not negative.
 constexpr const char *kMoreButton = "bar.more", *kLessButton = "bar.less",
-                     *kScriptButton = "bar.script", *kHandleButton = "bar.show";
-constexpr int kBackGroup = -1, kMoreGroup = -2, kNodeGroup = -3;
+                     *kScriptButton = "bar.script", *kHandleButton = "bar.show",
+                     *kPreviousSlideButton = "bar.previous-slide",
+                     *kNextSlideButton = "bar.next-slide", *kBadgeButton = "badge.what-if";
+constexpr int kSlideGroup = -1, kMoreGroup = -2, kNodeGroup = -3;
 
 std::vector<ButtonFace> node_faces(const Offered& offered) {
   std::vector<ButtonFace> faces;
   for (const Button& button : offered.node) {
-    faces.push_back(
-        {"class." + button.name, button.label, button.what, button.enabled, kNodeGroup});
-    if (button.name == "crash") faces.back().other_labels = {tr("Crash"), tr("Restart")};
+    ButtonFace face{"class." + button.name, button.label, button.what, button.enabled, kNodeGroup};
+    if (button.name == "crash") face.other_labels = {tr("Crash"), tr("Restart"), tr("Resume")};
+    if (button.name == "cut-off") face.other_labels = {tr("Cut off"), tr("Connect")};
+    if (button.name == "clock") face.other_labels = {tr("Clock {1}×", 8), tr("Clock {1}×", 4)};
+    faces.push_back(std::move(face));
   }
   return faces;
 }
 
 void add_bar_faces(const Offered& offered, bool more, std::vector<ButtonFace>& faces) {
-  if (more) {
-    faces.push_back({kLessButton, tr("Close"), tr("Show the usual buttons"), true, kBackGroup,
-                     ButtonSign::kBack});
-  } else if (offered.has_script) {
-    faces.push_back({kScriptButton, tr("Script"),
+  if (offered.has_script) {
+    faces.push_back(
+        {kPreviousSlideButton, tr("Previous slide"), "", true, kSlideGroup, ButtonSign::kPrevious});
+    faces.push_back({kScriptButton, tr("Slide"),
                      offered.left_script ? tr("Return to the script") : tr("You are on the script"),
-                     offered.left_script, kBackGroup, ButtonSign::kBack});
+                     offered.left_script, kSlideGroup});
+    faces.push_back({kNextSlideButton, tr("Next slide"), "", true, kSlideGroup, ButtonSign::kNext});
   }
   for (const Button& button : more ? offered.more : offered.bar) {
     ButtonFace face{"bar." + button.name, button.label, button.what, button.enabled, button.group};
@@ -47,10 +52,30 @@ void add_bar_faces(const Offered& offered, bool more, std::vector<ButtonFace>& f
       face.sign = offered.playing ? ButtonSign::kPause : ButtonSign::kPlay;
       face.other_labels = {tr("Play"), tr("Pause")};
     }
+    face.at_right = button.name == "what-if";
+    face.open = face.at_right && !offered.sheet.rows.empty();
     faces.push_back(std::move(face));
   }
-  if (!more && !offered.more.empty())
-    faces.push_back({kMoreButton, tr("More"), tr("Show the other buttons"), true, kMoreGroup});
+  if (offered.more.empty()) return;
+  faces.push_back({.name = more ? kLessButton : kMoreButton,
+                   .label = tr("More"),
+                   .what = more ? tr("Show the usual buttons") : tr("Show the other buttons"),
+                   .group = kMoreGroup,
+                   .at_right = more,
+                   .open = more});
+}
+
+// The badges open the sheet, also while the bar is hidden.
+std::optional<ButtonFace> badge_face(const scene::TextMeasure& measure,
+                                     const Overlay::Ground& ground) {
+  const picture::Frame& frame = ground.frame;
+  const scene::Box room = picture::times({frame.box.x + frame.margin * frame.scale, frame.box.y,
+                                          frame.box.w - 2 * frame.margin * frame.scale, 0},
+                                         1 / frame.scale);
+  const scene::Box box = picture::badges_box({measure, frame.scale}, ground.sight.content, room);
+  if (box.w <= 0) return std::nullopt;
+  return ButtonFace{
+      .name = kBadgeButton, .label = tr("What if…"), .box = picture::times(box, frame.scale)};
 }
 
 // A lecturer who points at a slide's words does not want the bar.
@@ -72,7 +97,8 @@ void Overlay::pass(double seconds) {
 }
 
 void Overlay::lower() {
-  raised_ = clicked_node_ = more_ = false;
+  raised_ = std::exchange(turned_slide_, false);
+  clicked_node_ = more_ = false;
   grip_.reset();
   drag_ = {};
 }
@@ -84,53 +110,33 @@ bool Overlay::escape() {
   return true;
 }
 
-// Returns false if the picture has no place for the card.
-bool Overlay::lay_node_buttons(const scene::TextMeasure& measure, const Ground& ground,
-                               const Offered& offered) {
-  const picture::ButtonSet before = std::exchange(card_, {});
-  const Mark* node = picture::mark_of_node(ground.marks, chosen_);
-  if (node == nullptr || offered.node.empty() || ground.frame.narrow) return false;
-  // The card waits until its node has stopped gliding, or else it would jump around.
-  if (std::exchange(chosen_at_, node->box).value_or(node->box) != node->box) return true;
-  // The picture on the lecturer's screen may be too small for buttons in its own scale.
-  constexpr float kLeastScale = 0.48F;
-  card_ =
-      picture::lay_card(measure, node_faces(offered), std::max(kLeastScale, ground.frame.scale));
-  card_.move_to({before.box.x, before.box.y});
-  if (!before.buttons.empty() && picture::card_may_lie(card_.box, ground.marks)) return true;
-  scene::Box room = ground.frame.box.inset(4 * ground.frame.scale);
-  room.y += 80 * ground.frame.scale;  // the headline stays free
-  room.h = picture::bar_box(ground.frame).y - room.y;
-  if (const auto corner = picture::place_for_card(card_, *node, ground.marks, room)) {
-    card_.move_to(*corner);
-    return true;
-  }
-  card_ = {};
-  return false;
-}
-
 void Overlay::lay(const scene::TextMeasure& measure, const Ground& ground, const Offered& offered) {
+  const picture::Frame& frame = ground.frame;
   rewires_ = offered.rewires;
   on_slide_ = offered.on_slide;
-  if (std::exchange(chosen_, offered.chosen) != offered.chosen || !is_visible()) {
-    card_ = {};
-    chosen_at_.reset();
-  }
-  bar_ = {};
+  chosen_ = offered.chosen;
+  has_sheet_ = !offered.sheet.rows.empty();
+  if (has_sheet_) wake();
+  bar_ = menu_ = {};
   handle_.reset();
+  const bool has_picture = kind_ != Kind::kOnlyBar;
+  badge_ = has_picture && rewires_ ? badge_face(measure, ground) : std::nullopt;
+  sheet_ = has_picture ? offered.sheet : picture::Sheet{};
+  const scene::Box bar = picture::bar_box(frame);
+  const float top = frame.box.y + (picture::kBadgeHeight + 10) * frame.scale;
+  picture::lay_sheet(measure, sheet_, {bar.x, top, bar.w, bar.y - 10 * frame.scale - top},
+                     frame.narrow ? 2 * frame.scale : frame.scale);
   more_ = more_ && !offered.more.empty();
   if (is_visible()) {
-    const bool shows_bar = raised_ || !on_slide_ || kind_ == Kind::kOnlyBar;
-    std::vector<ButtonFace> faces;
-    // Where the card has no place, as on a phone, the node's buttons join the bar.
-    if (kind_ != Kind::kOnlyBar && !lay_node_buttons(measure, ground, offered))
-      faces = node_faces(offered);
-    if (!faces.empty()) faces.back().ends_row = ground.frame.narrow;
-    raised_ = !faces.empty() || (raised_ && kind_ == Kind::kForClass);
+    std::vector<ButtonFace> faces = has_picture ? node_faces(offered) : std::vector<ButtonFace>{};
+    // On a phone, the node's buttons join the bar.
+    if (!frame.narrow) menu_ = picture::lay_node_menu(measure, std::exchange(faces, {}), frame);
+    if (!faces.empty()) faces.back().ends_row = true;
+    raised_ = !faces.empty() || has_sheet_ || (raised_ && kind_ == Kind::kForClass);
     if (kind_ != Kind::kOnlyPicture) add_bar_faces(offered, more_, faces);
-    const scene::Box room =
-        kind_ == Kind::kOnlyBar ? ground.frame.box : picture::bar_box(ground.frame);
-    if (shows_bar) bar_ = picture::lay_bar(measure, std::move(faces), room, ground.frame.scale);
+    if (raised_ || !on_slide_ || !has_picture)
+      bar_ =
+          picture::lay_bar(measure, std::move(faces), has_picture ? bar : frame.box, frame.scale);
   }
   if (kind_ == Kind::kForClass && bar_.buttons.empty()) {
     handle_ = {.name = kHandleButton,
@@ -141,15 +147,19 @@ void Overlay::lay(const scene::TextMeasure& measure, const Ground& ground, const
 
 std::vector<const ButtonFace*> Overlay::buttons() const {
   std::vector<const ButtonFace*> all;
-  for (const ButtonFace& button : card_.buttons) all.push_back(&button);
-  for (const ButtonFace& button : bar_.buttons) all.push_back(&button);
+  for (const picture::ButtonSet* set : {&sheet_.laid, &menu_, &bar_}) {
+    for (const ButtonFace& button : set->buttons) all.push_back(&button);
+  }
+  if (badge_) all.push_back(&*badge_);
   if (handle_) all.push_back(&*handle_);
   return all;
 }
 
 const ButtonFace* Overlay::button_at(scene::Point point) const {
-  const ButtonFace* button = card_.at(point);
-  return button != nullptr ? button : bar_.at(point);
+  for (const picture::ButtonSet* set : {&sheet_.laid, &menu_, &bar_}) {
+    if (const ButtonFace* button = set->at(point)) return button;
+  }
+  return badge_ && badge_->box.contains(point) ? &*badge_ : nullptr;
 }
 
 Intent Overlay::press(const ButtonFace& button) {
@@ -157,9 +167,12 @@ Intent Overlay::press(const ButtonFace& button) {
   if (!button.enabled) return intent::ExplainRefusal{button.what};
   clicked_node_ = false;
   more_ = button.name == kMoreButton;
+  turned_slide_ = button.name == kPreviousSlideButton || button.name == kNextSlideButton;
   if (button.name == kHandleButton) raised_ = true;
   if (more_ || button.name == kLessButton || button.name == kHandleButton) return {};
+  if (turned_slide_) return intent::TurnSlide{button.name == kNextSlideButton};
   if (button.name == kScriptButton) return intent::ReturnToScript{};
+  if (button.name.starts_with(kSheetPrefix)) return intent::PressButton{button.name};
   return intent::PressButton{button.name.substr(button.name.find('.') + 1)};
 }
 
@@ -193,8 +206,9 @@ void Overlay::follow(const Ground& ground, const Pointer& pointer) {
     unseen_ = appears ? kLongestTap : 0;
     wake();
   }
-  attended_ =
-      (!bar_.buttons.empty() && pointer.at->y >= bar_.box.y) || card_.box.contains(*pointer.at);
+  attended_ = (!bar_.buttons.empty() && pointer.at->y >= bar_.box.y) ||
+              menu_.box.contains(*pointer.at) || sheet_.laid.box.contains(*pointer.at) ||
+              button_at(*pointer.at) != nullptr;
 }
 
 Intent Overlay::release(const Pointer& pointer) {
@@ -247,15 +261,15 @@ void Overlay::draw(const scene::Pen& pen, const Ground& ground) const {
   if (handle_ && on_slide_) picture::draw_handle(pen, ground.frame);
   const Mark* node = picture::mark_of_node(ground.marks, chosen_);
   if (node != nullptr && drag_.kind == picture::Drag::Kind::kNone) {
-    if (card_.buttons.empty()) {
-      const float width = 5 * ground.frame.scale;
-      const scene::Box ring = node->box.inset(-width / 2);
-      pen.list.rect(ring, ring.w / 2,
-                    {.stroke = picture::palette_for(pen.t).highlight_edge, .width = width});
-    } else {
-      picture::draw_card(pen, card_, *node, lit);
-    }
+    const float width = 5 * ground.frame.scale;
+    const scene::Box ring = node->box.inset(-width / 2);
+    pen.list.rect(ring, ring.w / 2,
+                  {.stroke = picture::palette_for(pen.t).highlight_edge, .width = width});
   }
+  if (const picture::Node* named = ground.sight.content.node(chosen_);
+      named != nullptr && !menu_.buttons.empty())
+    picture::draw_node_menu(pen, menu_, named->name, lit);
+  picture::draw_sheet(pen, sheet_, lit);
   pen.list.pop_alpha();
 }
 

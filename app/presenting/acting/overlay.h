@@ -31,16 +31,20 @@ struct PickOption {
   std::size_t place = 0;
 };
 struct ReturnToScript {};
+struct TurnSlide {
+  bool ahead = true;
+};
 }  // namespace intent
 
 // What the lecturer has asked for. A drag is one that was released.
 using Intent = std::variant<std::monostate, intent::PressButton, intent::ExplainRefusal,
                             intent::ChooseNode, intent::OpenMessage, intent::PickOption,
-                            intent::ReturnToScript, Rewiring, picture::Drag>;
+                            intent::ReturnToScript, intent::TurnSlide, Rewiring, picture::Drag>;
 
 // What can be done at this moment.
 struct Offered {
   std::vector<Button> bar{}, more{}, node{};
+  picture::Sheet sheet{};
   raft::NodeId chosen{};
   bool playing = false;
   bool has_script = false, left_script = false;
@@ -74,13 +78,14 @@ class Overlay {
   Intent point(const Ground& ground, const Pointer& pointer);
   void draw(const scene::Pen& pen, const Ground& ground) const;
 
-  // The buttons in sight. Their names begin with "bar." or, for a node's buttons, with "class.".
+  // The buttons in sight. Their names begin with "bar.", with kSheetPrefix or, for a node's menu,
+  // with "class.".
   std::vector<const picture::ButtonFace*> buttons() const;
   // Presses a button without the pointer.
   Intent press(const picture::ButtonFace& button);
   // Keeps the buttons in sight for a few more seconds.
   void wake() { rested_ = 0; }
-  // Hides the bar, as for the next slide.
+  // Hides the bar for the next slide, unless the bar has turned to that slide.
   void lower();
   // Cancels a drag, or closes More. Returns false if there was neither.
   bool escape();
@@ -90,8 +95,10 @@ class Overlay {
   // messages stay under the pointer.
   bool is_gripped() const { return grip_ && grip_->button.empty(); }
   bool has_pointer_on_buttons() const { return attended_; }
-  // The lecturer has opened More or a node's buttons, and may talk before pressing one.
-  bool awaits_choice() const { return more_ || (clicked_node_ && chosen_ != raft::kNoNode); }
+  // The lecturer has opened More, the sheet or a node's menu, and may talk before pressing one.
+  bool awaits_choice() const {
+    return more_ || has_sheet_ || (clicked_node_ && chosen_ != raft::kNoNode);
+  }
   // True while the buttons are going to fade.
   bool moving() const {
     return kind_ == Kind::kForClass && is_visible() && !attended_ && !awaits_choice();
@@ -106,20 +113,19 @@ class Overlay {
     bool moved = false;
   };
   float opacity() const;
-  bool lay_node_buttons(const scene::TextMeasure& measure, const Ground& ground,
-                        const Offered& offered);
   const picture::ButtonFace* button_at(scene::Point point) const;
   void follow(const Ground& ground, const Pointer& pointer);
   Intent click_at(const Ground& ground, scene::Point point) const;
   Intent release(const Pointer& pointer);
 
   Kind kind_;
-  picture::ButtonSet bar_, card_;
-  std::optional<picture::ButtonFace> handle_;
+  picture::ButtonSet bar_, menu_;
+  picture::Sheet sheet_;
+  std::optional<picture::ButtonFace> handle_, badge_;
   raft::NodeId chosen_;
-  std::optional<scene::Box> chosen_at_;  // in the last frame
   bool rewires_ = false, on_slide_ = false, raised_ = false, more_ = false;
-  bool clicked_node_ = false;  // and no button since
+  bool has_sheet_ = false;
+  bool clicked_node_ = false, turned_slide_ = false;  // and no button since
   double rested_ = kStays + kFades;
   bool attended_ = false;  // the pointer is on the buttons
   double unseen_ = 0;      // seconds until buttons that have just appeared take a press

@@ -41,27 +41,39 @@ QuickOffer aimed_offer(const sim::ClusterView& view, raft::NodeId chosen, sim::R
   return request_offer(request, request.via);
 }
 
-QuickOffer add_node_offer(const sim::ClusterView& view) {
-  QuickOffer offer{"add-node", tr("Add a node"),
-                   tr("Only a running leader can add a node. Try Play or Healthy cluster")};
-  const sim::NodeView* leader = node_at_work(view, view.leader);
-  if (leader == nullptr) return offer;
+sim::Change single_change(raft::ConfChangeType type, raft::NodeId node) {
+  sim::Change change = changed_member(type, node);
+  change.first_version = true;
+  return change;
+}
+
+// It takes the last voter that does not lead.
+QuickOffer remove_node_offer(const sim::NodeView& leader) {
+  QuickOffer offer{"remove-node", tr("Remove a node"), tr("The leader is the only voter")};
+  for (const raft::NodeId node : leader.config.voters) {
+    if (node == leader.id) continue;
+    offer.command = single_change(raft::ConfChangeType::kRemoveNode, node);
+    offer.what =
+        tr("{1} proposes to remove {2}", words::node_label(leader.id), words::node_label(node));
+  }
+  return offer;
+}
+
+QuickOffer add_node_offer(const sim::ClusterView& view, const sim::NodeView& leader) {
+  QuickOffer offer{"add-node", tr("Add a node")};
   raft::NodeId node = free_name(view);
   // If all names are taken, a running node without a vote will do.
   for (const sim::NodeView& other : view.nodes) {
-    if (node == raft::kNoNode && analysis::is_up(other) &&
-        !raft::is_voter(leader->config, other.id))
+    if (node == raft::kNoNode && analysis::is_up(other) && !raft::is_voter(leader.config, other.id))
       node = other.id;
   }
   if (node == raft::kNoNode) {
     offer.what = tr("A cluster has at most {1} nodes", sim::kMaxNodes);
     return offer;
   }
-  sim::Change add = changed_member(raft::ConfChangeType::kAddNode, node);
-  add.first_version = true;
-  offer.command = add;
-  offer.what = tr("{1} proposes to make {2} a voter", words::node_label(leader->id),
-                  words::node_label(node));
+  offer.command = single_change(raft::ConfChangeType::kAddNode, node);
+  offer.what =
+      tr("{1} proposes to make {2} a voter", words::node_label(leader.id), words::node_label(node));
   return offer;
 }
 
@@ -124,7 +136,7 @@ QuickOffer wipe_offer(const sim::NodeView& node) {
 
 std::vector<QuickOffer> class_bar_offers(const sim::ClusterView& view, raft::NodeId chosen,
                                          bool sees_holds) {
-  // A node that has crashed stays chosen only for its restart.
+  // A node that is down is chosen only for its restart.
   const sim::NodeView* node = view.node(chosen);
   BarOffers bar = bar_offers(view, node != nullptr && is_stopped(*node) ? raft::kNoNode : chosen);
   const bool has_cut = analysis::has_any_cut(view);
@@ -137,8 +149,29 @@ std::vector<QuickOffer> class_bar_offers(const sim::ClusterView& view, raft::Nod
           bar.partition, bar.heal, bar.compact};
 }
 
+bool is_changing_members(const sim::ClusterView& view) {
+  const sim::NodeView* leader = view.node(view.leader);
+  if (leader == nullptr || leader->log == nullptr) return false;
+  for (raft::Index index = leader->last; index > leader->applied && index >= leader->first;
+       --index.value) {
+    const raft::EntryPtr entry = leader->log->entry(index);
+    if (entry != nullptr && entry->type != raft::EntryType::kNormal) return true;
+  }
+  return false;
+}
+
+std::vector<QuickOffer> class_member_offers(const sim::ClusterView& view) {
+  const sim::NodeView* leader = node_at_work(view, view.leader);
+  if (leader != nullptr && !is_changing_members(view))
+    return {remove_node_offer(*leader), add_node_offer(view, *leader)};
+  const std::string why = leader == nullptr
+                              ? tr("Only a running leader can change the members. Try Play")
+                              : tr("The last change of members is not applied yet. Try Play");
+  return {{"remove-node", tr("Remove a node"), why}, {"add-node", tr("Add a node"), why}};
+}
+
 std::vector<QuickOffer> class_more_offers(const sim::ClusterView& view, raft::NodeId chosen) {
-  return {add_node_offer(view), local_read_offer(view, chosen), slow_apply_offer(view)};
+  return {local_read_offer(view, chosen), slow_apply_offer(view)};
 }
 
 QuickOffer close_up_offer(const sim::NodeView& node) {

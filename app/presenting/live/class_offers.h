@@ -12,7 +12,11 @@ namespace presenting {
 // Write, Read, Partition, Heal and Compact. Heal counts held links only if the class `sees_holds`.
 std::vector<QuickOffer> class_bar_offers(const sim::ClusterView& view, raft::NodeId chosen,
                                          bool sees_holds);
-// Add a node, Read locally and Apply slowly.
+// Remove a node, and Add a node.
+std::vector<QuickOffer> class_member_offers(const sim::ClusterView& view);
+// True if the leader has a change of members that it has not applied yet.
+bool is_changing_members(const sim::ClusterView& view);
+// Read locally and Apply slowly.
 std::vector<QuickOffer> class_more_offers(const sim::ClusterView& view, raft::NodeId chosen);
 // Crash, Time out, Cut off, a fast clock and Wipe, or what takes them back.
 std::vector<QuickOffer> class_node_offers(const sim::ClusterView& view, const sim::NodeView& node);

@@ -1,6 +1,7 @@
 #include "tests/claims/for_class/class_claims.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <sstream>
 #include <utility>
@@ -243,7 +244,17 @@ void add_words(Book<M>& book) {
           return one.at.events < m.now && one.line.starts_with("mistake " + s.text(1) + " on");
         });
   });
-  book.claim("{1} mistakes are on", [](const Said& s, M& m) {
+  book.claim("Rule off: {1}", [](const Said& s, M& m) {
+    const std::map<std::string, std::string> mistakes = {
+        {"storing the vote", "vote-not-stored"},
+        {"the log check", "vote-without-log-check"},
+        {"counting only in the own term", "commit-old-term-by-count"}};
+    const std::string line = "mistake " + mistakes.at(s.text(1)) + " on";
+    return std::any_of(
+        m.record->commands().begin(), m.record->commands().end(),
+        [&](const auto& one) { return one.at.events < m.now && one.line.starts_with(line); });
+  });
+  book.claim("{1} rules are off", [](const Said& s, M& m) {
     return std::cmp_greater_equal(
         std::count_if(m.record->commands().begin(), m.record->commands().end(),
                       [&](const auto& one) {

@@ -5,4 +5,5 @@ raftarium_test(live_claims_tests
   lecturer.cc
   live_words_test.cc
   questions_test.cc
+  what_if_test.cc
   LIBS claims class_claims class_flaws presenting situation_claims source_tree GTest::gmock)

@@ -125,7 +125,7 @@ TEST_F(ClassControls, ASlideSaysWhyASnapshotReachesBeyondTheCompactedEntries) {
 
 TEST_F(ClassControls, ANewNodeJoinsItsLeadersSide) {
   open_slow("partition {n4 n5}\n");
-  ASSERT_TRUE(press("add-node"));
+  ASSERT_TRUE(press("what-if.add-node"));
   EXPECT_EQ(sight.content.islands.size(), 2U);
   EXPECT_EQ(sight.content.island_of({6}), sight.content.island_of({1}));
 }
@@ -208,14 +208,11 @@ TEST_F(ClassControls, AClockADuplicateAndAWipeHaveButtons) {
   EXPECT_FALSE(press("wipe"));
 }
 
-TEST_F(ClassControls, TheButtonsOfACrashedLeaderCloseBeforeTheNextCrown) {
-  for (const std::string button : {"next", "play"}) {
-    playing = false;
-    open_slow("");
-    click({1});
-    ASSERT_TRUE(press("crash"));
-    EXPECT_EQ(controls.chosen(), raft::NodeId{1});
-    ASSERT_TRUE(press(button) && wait(8, [this] { return run().view().term.value > 1; }));
+TEST_F(ClassControls, ANodesMenuClosesAfterItsAction) {
+  open_slow("");
+  for (const std::string button : {"time-out", "cut-off", "clock", "crash", "crash", "wipe"}) {
+    click({2});
+    ASSERT_TRUE(press(button));
     EXPECT_THAT(controls.node_buttons(context()), testing::IsEmpty()) << button;
   }
 }

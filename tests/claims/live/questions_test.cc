@@ -138,7 +138,7 @@ TEST_F(ClassQuestion, TwoCandidatesAtOnce) {
 }
 
 TEST_F(ClassQuestion, ASixthNode) {
-  ASSERT_TRUE(press("add-node") && press("play"));
+  ASSERT_TRUE(press("what-if") && press("what-if.add-node") && press("play"));
   EXPECT_TRUE(reads_within(5, "6 voters, so a majority is 4"));
   wall();
   EXPECT_TRUE(reads_within(8, "all 6 stores agree"));

@@ -30,7 +30,12 @@ presenting::Lecture* Acting::script() {
 }
 
 presenting::Controls::Context Acting::context(const Act& act) {
-  return {lecture_.venue(), script(), state_.playing, act, {playback_.run().covers()}};
+  return {lecture_.venue(),
+          script(),
+          state_.playing,
+          act,
+          {playback_.run().covers()},
+          &state_.own<presenting::WhatIf>()};
 }
 
 Overlay& Acting::overlay(Screen screen) {
@@ -49,11 +54,13 @@ const presenting::Offered& Acting::offered(bool with_buttons) {
   offered_.chosen = chosen;
   offered_.playing = state_.playing;
   offered_.rewires = !shows_exhibit_ && playback_.run().why_not(Needs::kActing).empty();
-  if (!with_buttons || offered_for_ > 0) return offered_;
+  if (!controls_.has_sheet()) offered_.sheet = {};
+  if ((!with_buttons && !controls_.has_sheet()) || offered_for_ > 0) return offered_;
   offered_for_ = kLag;
   const presenting::Controls::Context now = context();
   offered_.bar = controls_.bar(now);
   offered_.more = controls_.more(now);
+  offered_.sheet = controls_.sheet(now);
   offered_.node.clear();
   if (chosen != raft::kNoNode) offered_.node = controls_.node_buttons(now);
   offered_.has_script = now.lecture != nullptr;
@@ -64,7 +71,7 @@ const presenting::Offered& Acting::offered(bool with_buttons) {
     offered_.more.push_back(
         {kUndoButton, words::tr("Undo"),
          can_undo ? words::tr("Take back the last action") : words::tr("You are on the script"),
-         can_undo, offered_.more.back().group + 1});
+         can_undo, offered_.more.back().group + 2});
     // The lecturer's screen has a button of its own.
     if (offered_.has_script && state_.shown.has(Show::kDemo))
       offered_.more.push_back({kDetourButton, words::tr("Lessons…"),
@@ -143,11 +150,12 @@ void Acting::show(const presenting::Stage& stage, presenting::Sight& sight) {
   offered_.on_slide = lecture != nullptr && !lecture->improvises() && !controls_.has_close_up();
   // A slide leaves the room for the bar too, so that nothing moves when the bar comes.
   sight.words.above_bar = true;
+  sight.words.beside_sheet = controls_.has_sheet();
   // No button cuts a single direction, so a lecturer who looks for one gets a hint. In a
   // lecture, that stands on the lecturer's screen.
   const auto& demo = overlays_[static_cast<std::size_t>(Screen::kDemo)];
   if (lecture == nullptr && demo && demo->awaits_choice() && offered_.rewires &&
-      sight.words.corner.empty())
+      sight.words.corner.empty() && !controls_.has_sheet())
     sight.words.corner = words::tr("Drag a node onto another to cut that direction");
   presenting::preview_drag(stage, drag(), sight);
   shows_exhibit_ = static_cast<bool>(sight.content.exhibit);
@@ -172,6 +180,11 @@ Status Acting::carry_out(const presenting::Intent& intent, const Act& act) {
     } else {
       lecture_.end_detour();
     }
+    return ok();
+  }
+  if (const auto* turn = std::get_if<asks::TurnSlide>(&intent)) {
+    if (script() != nullptr && script()->improvises()) lecture_.turn(true);
+    lecture_.turn(turn->ahead);
     return ok();
   }
   playback_.stand();

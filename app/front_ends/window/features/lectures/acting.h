@@ -45,7 +45,8 @@ class Acting {
   using Act = std::function<Status(const sim::Command&)>;
   bool carry_out(const Act& act);
 
-  // Cancels a drag, or closes More or a close-up. Returns false if there was none of these.
+  // Cancels a drag, or closes More, the sheet or a close-up. Returns false if there was none of
+  // these.
   bool escape();
   bool holds_time() const;
   bool moving() const;

@@ -58,4 +58,5 @@ target_sources(ui PRIVATE
   panels/table_values.cc
   panels/tape_marks.cc
   panels/time_dialogs.cc
-  panels/transport.cc)
+  panels/transport.cc
+  panels/what_if_pane.cc)

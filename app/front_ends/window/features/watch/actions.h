@@ -20,6 +20,7 @@ inline constexpr Action kCaption{"session.caption"};
 inline constexpr Action kNextBranch{"session.next_branch"};
 inline constexpr Action kFaults{"view.faults"};
 inline constexpr Action kOptions{"session.options"};
+inline constexpr Action kWhatIf{"session.what_if"};
 inline constexpr Action kSearch{"session.search"};
 inline constexpr Action kCompare{"session.compare"};
 inline constexpr Action kFirstDifference{"compare.first"};

@@ -11,6 +11,7 @@
 #include "app/front_ends/window/features/watch/dialogs.h"
 #include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
+#include "app/front_ends/window/features/watch/panels/what_if_pane.h"
 #include "app/front_ends/window/features/watch/searching.h"
 #include "app/front_ends/window/features/watch/violations.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
@@ -137,6 +138,7 @@ class WatchFeature final : public Feature {
     if (place == Place::kLogs && one_branch && c.layout.has_logs) draw_logs(c, c.layout.logs);
     if (place == Place::kPane && one_branch && c.layout.has_pane) draw_right_pane(c);
     if (place == Place::kPane) draw_time(c);
+    if (place == Place::kPane) draw_what_if_pane(c);
     if (place == Place::kBorders) draw_floating_notice(c);
     if (place == Place::kMenus) draw_context_menu(c);
     return false;
@@ -203,6 +205,8 @@ class WatchFeature final : public Feature {
   bool close_view() {
     if (!app_.gui().focus.empty()) {
       app_.clear_focus();
+    } else if (state_.own<WhatIfPane>().open) {
+      state_.own<WhatIfPane>().open = false;
     } else if (asking_.open() != nullptr) {
       asking_.close();
     } else if (app_.playback().comparison() != nullptr) {

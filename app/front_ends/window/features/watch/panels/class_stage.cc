@@ -42,7 +42,7 @@ void draw_free_play_stage(PanelContext& c, Surface& s, const scene::Box& box) {
                                        .news_after = c.stage.alarm() ? c.stage.alarm()->event : 0,
                                        .ticks_per_second = c.state.playing ? speed : 0,
                                        .client_traffic = true});
-  content.warning = {};  // the stage has its own frame and pills for that
+  content.warning = content.changes = {};  // the stage has its own frame and pills for that
   const picture::Needs needs{.form = picture::Form::kFreePlay, .counts = 1};
   const picture::Words none;
   picture::Frame frame = picture::inset_frame(box);
@@ -69,7 +69,7 @@ void draw_step_stage(PanelContext& c, Surface& s, scene::Box box) {
   picture::Content content = presenting::step_content(
       c.stage, shows_one_event(c) ? c.part<StepInWatch>().node() : c.state.selected_node(),
       marked_message(c));
-  content.warning = {};  // the stage has its own frame and pills for that
+  content.warning = content.changes = {};  // the stage has its own frame and pills for that
   const picture::Marks marks = presenting::draw_step_picture(s.pen(), box, content);
   if (!c.gui.picture) touch_class_marks(c, s, marks);
 }

@@ -1,8 +1,8 @@
 // The head of the stage. Beside the headline it has the tabs of the views, the result of the
-// checks, the mistakes that are switched on, inbox mode, and which core the nodes run.
+// checks, the badges of "What if…", inbox mode, and which core the nodes run.
 #include <algorithm>
 #include <cmath>
-#include <set>
+#include <string>
 
 #include "app/explaining/explain/checks.h"
 #include "app/front_ends/window/common/panels.h"
@@ -11,15 +11,16 @@
 #include "app/front_ends/window/features/watch/panels/bar.h"
 #include "app/front_ends/window/features/watch/panels/stage_headline.h"
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
+#include "app/front_ends/window/features/watch/panels/what_if_pane.h"
 #include "app/front_ends/window/features/watch/requests.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/pictures/desk_picture/fact_sign.h"
 #include "app/pictures/scene/target.h"
+#include "app/presenting/what_if.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/own_core/program.h"
-#include "app/simulation/teller/labels.h"
 #include "app/support/os/system.h"
 
 namespace ui {
@@ -111,38 +112,38 @@ void draw_verdict(PanelContext& c, Surface& s, LabelPlaces& places, float room) 
                                              : tr("Click to see the two facts that contradict"));
 }
 
-// Draws a label that names the mistakes that are switched on. The label is not filled, because a
-// mistake may not have broken anything yet.
-void draw_mistakes(PanelContext& c, Surface& s, LabelPlaces& places) {
+// Draws a label that opens the sheet "What if…", where there is one. It is not filled, because a
+// rule that is off may not have broken anything yet.
+void draw_what_if_label(PanelContext& c, Surface& s, LabelPlaces& places, const std::string& name,
+                        const std::string& words, scene::Color color) {
+  if (words.empty()) return;
+  const bool opens = offers_what_if(c.state) && c.run.session() != nullptr;
+  const scene::Style style{.size = 13, .color = color, .weight = 500};
+  const float room = c.layout.small || places.right < 800 ? 100 : 280;
+  const std::string shown = scene::shortened(s.list().measure(), words, room, style);
+  const scene::Box box = places.take(s.list().width(shown, style) + 24);
+  const Touch touch = s.touch(name, box, true, opens);
+  if (shown != words) s.tip(name, touch, {words});
+  s.list().rect(box, 14,
+                {.fill = opens && touch.hovered ? s.t().select : s.t().canvas,
+                 .stroke = color,
+                 .width = s.t().line});
+  s.list().text(box.x + 12, box.y + 18.5F, shown, style);
+  bool& open = c.state.own<WhatIfPane>().open;
+  if (opens && touch.clicked) open = !open;
+}
+
+// The grey badge takes the place of the plain label.
+void draw_what_if_labels(PanelContext& c, Surface& s, LabelPlaces& places) {
   if (c.lesson != nullptr && c.lesson->hides_mistakes()) return;
   if (c.puzzle != nullptr && c.puzzle->hides_mistakes()) return;
-  const scene::Theme& t = s.t();
-  std::set<raft::Mistake> on;
-  std::string where;
-  for (const sim::NodeView& node : c.view.nodes) {
-    const std::vector<raft::Mistake> list = node.mistakes.list();
-    on.insert(list.begin(), list.end());
-    if (!list.empty()) where += (where.empty() ? "" : " ") + words::node_label(node.id);
-  }
-  if (on.empty()) return;
-  if (c.checks.first_unexpected() == nullptr) frame_stage(s, t.danger);
-  std::string words = tr("mistake: {1}", raft::mistake_name(*on.begin()));
-  if (on.size() > 1) words = tr("{1} mistakes are on", on.size());
-  const scene::Style style{.size = 13, .color = t.danger, .weight = 500};
-  if (c.layout.small || places.right < 800)
-    words = on.size() > 1 ? tr("{1} mistakes", on.size()) : tr("mistake");
-  const scene::Box box = places.take(s.list().width(words, style) + 46);
-  const float top = box.y;
-  const Touch touch = s.touch("mistakes", box, true, false);
-  std::string names;
-  for (const raft::Mistake mistake : on)
-    names += (names.empty() ? "" : ", ") + std::string(raft::mistake_name(mistake));
-  s.tip("mistakes", touch,
-        {tr("Wrong rules are on at {1}: {2}", where, names),
-         tr("Switch them with: mistake NAME on|off"), ""});
-  s.list().rect(box, 14, {.fill = t.canvas, .stroke = t.danger, .width = 1.5f * t.line});
-  scene::draw_warning(s.pen(), box.x + 20, top + 15, 0.8f, t.danger, false);
-  s.list().text(box.x + 34, top + 18.5f, words, style);
+  const std::string rules = presenting::rules_off_words(c.view).text();
+  std::string changes = presenting::changes_words(c.view).text();
+  if (rules.empty() && changes.empty() && offers_what_if(c.state) && c.run.session() != nullptr &&
+      !c.layout.small)
+    changes = tr("What if…");
+  draw_what_if_label(c, s, places, "mistakes", rules, s.t().danger);
+  draw_what_if_label(c, s, places, "what-if", changes, s.t().ink2);
 }
 
 // A banner for inbox mode, in which the user picks the next message.
@@ -279,7 +280,7 @@ scene::Box draw_head_of_step(PanelContext& c, Surface& s, float top) {
   LabelPlaces places{first.right(), first.bottom() + 6};
   if (!c.layout.has_pane) first.w -= draw_pane_opener(c, s, first);
   if (has_verdict_to_show(c)) draw_verdict(c, s, places, first.w / 3);
-  draw_mistakes(c, s, places);
+  draw_what_if_labels(c, s, places);
   draw_inbox_banner(c, s, places);
   draw_past(c, s, places);
   if (c.state.skipping) draw_skip_sign(c, s, {places.take(skip_sign_width(s)).x, places.y});
@@ -332,7 +333,7 @@ scene::Box draw_stage_head(PanelContext& c, Surface& s, float top) {
   if (has_verdict_to_show(c)) draw_verdict(c, s, places, beside ? row.w : row.w - tabs);
   if (over_ring) places = {row.right(), row.y + (beside ? 62.0F : 32.0F), true};
   const float first_label = places.y;
-  draw_mistakes(c, s, places);
+  draw_what_if_labels(c, s, places);
   draw_inbox_banner(c, s, places);
   draw_past(c, s, places);
   if (over_ring) draw_runs(c, s, places);

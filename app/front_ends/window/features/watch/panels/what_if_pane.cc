@@ -1,0 +1,67 @@
+#include "app/front_ends/window/features/watch/panels/what_if_pane.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/front_ends/window/common/common.h"
+#include "app/front_ends/window/widgets/fonts.h"
+#include "app/presenting/what_if.h"
+
+namespace ui {
+
+void carry_out(const PressInSheet& ask, Common& app) {
+  UiState& state = app.state();
+  if (ask.button == presenting::kCloseSheetButton) {
+    state.own<WhatIfPane>().open = false;
+    return;
+  }
+  state.notice = app.commands().why_not();
+  if (!state.notice.empty()) return;
+  app.playback().stand();
+  const auto act = [&app, &state](const sim::Command& command) -> Status {
+    app.commands().act(command);
+    std::string why = std::exchange(state.console.error, "");
+    return why.empty() ? ok() : Error{Code::kInvalidArgument, std::move(why)};
+  };
+  auto& what_if = state.own<presenting::WhatIf>();
+  const bool resets = ask.button == presenting::kResetButton;
+  if (resets) state.playing = false;
+  show_error(state, resets ? what_if.reset(app.session())
+                           : what_if.press(app.session(), ask.button, !state.playing, act));
+  if (!state.playing) app.playback().arrive();
+}
+
+bool offers_what_if(const UiState& state) {
+  const Shown& shown = state.shown;
+  return shown.mode() == Show::kWatch && shown.why_not(Use::kCommand).empty() &&
+         !shown.has(Show::kLesson) && !shown.has(Show::kPuzzle);
+}
+
+void draw_what_if_pane(PanelContext& c) {
+  constexpr float kScale = 0.68F, kMargin = 8, kBelowBadges = 170;
+  bool& open = c.state.own<WhatIfPane>().open;
+  open = open && offers_what_if(c.state) && c.run.session() != nullptr && c.compare == nullptr;
+  if (!open || c.state.dialog.open != Dialog::kNone) return;
+  picture::Sheet sheet =
+      presenting::what_if_sheet(c.view, presenting::WhatIf::can_reset(*c.run.session()));
+  // It lies over the right end of the stage and the logs, just above the bar.
+  const float width = std::min(c.layout.w - 2 * kMargin, kScale * picture::kSheetWidth);
+  const float bottom = c.layout.time.y - kMargin;
+  const float top = std::clamp(bottom - 400, 0.0F, c.layout.stage.y + kBelowBadges);
+  picture::lay_sheet(*c.gui.fonts, sheet, {0, 0, width, bottom - top}, kScale);
+  const scene::Box size = sheet.laid.box;
+  if (size.w < 1) return;
+  picture::lay_sheet(*c.gui.fonts, sheet, {0, 0, size.w, size.h}, kScale);
+  const float right = std::max(c.layout.stage.right() - kMargin, size.w + kMargin);
+  Pane s(c.gui, "###what-if", {right - size.w, bottom - size.h, size.w, size.h}, {}, false, true);
+  std::string lit;
+  for (const picture::ButtonFace& button : sheet.laid.buttons) {
+    const Touch touch = s.touch(button.name, button.box, button.enabled);
+    if (!button.enabled) s.tip(button.name, touch, {button.what});
+    if (touch.hovered) lit = button.name;
+    if (touch.clicked) c.out.emplace_back(PressInSheet{button.name});
+  }
+  picture::draw_sheet(s.pen(), sheet, lit);
+}
+
+}  // namespace ui

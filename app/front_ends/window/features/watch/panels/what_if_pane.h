@@ -1,0 +1,23 @@
+// The sheet "What if…" in Watch. presenting/what_if.h decides its rows and their commands.
+#pragma once
+
+#include <string>
+
+#include "app/front_ends/window/common/panels.h"
+
+namespace ui {
+
+struct WhatIfPane {
+  bool open = false;
+};
+
+struct PressInSheet {
+  std::string button;
+};
+void carry_out(const PressInSheet& ask, Common& app);
+
+// False where the run belongs to something else, such as a lesson or Step's scenario.
+bool offers_what_if(const UiState& state);
+void draw_what_if_pane(PanelContext& c);
+
+}  // namespace ui
