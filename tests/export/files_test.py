@@ -199,6 +199,16 @@ class FilesTest(unittest.TestCase):
             self.assertEqual(f"n{node['id']} leads term {node['term']}." in words, node["role"] == "leader", words)
         self.assertIn(b"The network is cut into 2 parts.", with_objects_unpacked(self.export("class.pdf", *options)))
 
+    def test_the_badges_of_what_if_stay(self):
+        with open(self.path("changed.scenario"), "w", encoding="utf-8") as file:
+            file.write("campaign n1\ntick 3\nmistake vote-without-log-check on\nset pre-vote on\ntick 1\n")
+        changed = case.record(self.folder.name, self.path("changed.scenario"), "changed.raftrec")
+        for name, options in (("badges.svg", ("--view", "class")), ("badges.html", ())):
+            data = self.export(name, *options, recording=changed)
+            if name.endswith(".html"):
+                data = zlib.decompress(base64.b64decode(re.search(rb"[A-Za-z0-9+/=]{2000,}", data)[0]), 47)
+            self.assertTrue(b"Rule off: the log check" in data and b"Changed: with pre-vote" in data, name)
+
     def test_pdf(self):
         data = self.export("a.pdf", "--at", "bookmark:partition")
         self.assertEqual(data[:5], b"%PDF-")

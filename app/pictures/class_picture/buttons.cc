@@ -30,7 +30,7 @@ struct BarRow {
   float faces = 0;
   float paddings = 0;  // the room around the faces, in multiples of one padding
 };
-constexpr float kLeastPadding = 9, kUsualPadding = 11, kFingerPadding = 20;
+constexpr float kLeastPadding = 9, kFingerPadding = 20;
 constexpr float kPaddingsBetweenGroups = 0.8F;
 
 float least_width(const BarRow& row) { return row.faces + row.paddings * kLeastPadding; }
@@ -119,8 +119,9 @@ ButtonSet lay_bar(const scene::TextMeasure& measure, std::vector<ButtonFace> but
   const float all = real(rows.size()) * (high + kBetweenBarRows) - kBetweenBarRows;
   float y = inner.bottom() - all;
   for (const BarRow& row : rows) {
-    const float padding = std::min(for_fingers ? kFingerPadding : kUsualPadding,
-                                   (inner.w - row.faces) / row.paddings);
+    const float padding = for_fingers
+                              ? std::min(kFingerPadding, (inner.w - row.faces) / row.paddings)
+                              : kLeastPadding;
     const float spare = inner.w - row.faces - padding * row.paddings;
     float x = inner.x + (for_fingers ? spare / 2 : 0);
     for (std::size_t i = row.first; i < row.end; ++i) {

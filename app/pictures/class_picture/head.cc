@@ -12,17 +12,34 @@ namespace {
 
 constexpr float kHeadGap = 28, kClockSign = 28, kBadgeSides = 32, kBadgeGap = 8;
 
-float badge_width(const Ruler& ruler, const words::Phrase& text, float room) {
-  return text.empty() ? 0 : std::min(room, ruler.width(text.text(), kSmallestText) + kBadgeSides);
+// No text is cut, so a badge without room has a shorter text, or none.
+struct Badge {
+  std::string text{};
+  float width = 0;
+};
+Badge badge_within(const Ruler& ruler, const std::string& text, float room) {
+  const float width = text.empty() ? 0 : ruler.width(text, kSmallestText) + kBadgeSides;
+  return width <= room ? Badge{text, width} : Badge{};
 }
 
-void draw_badge(const Brush& brush, const Box& box, const words::Phrase& text, Color fill) {
-  if (box.w < 2 * kBadgeSides) return;
+// Returns the grey badge and the red one.
+std::array<Badge, 2> badges_within(const Ruler& ruler, const Content& content, float room) {
+  const Badge red = badge_within(ruler, content.warning.text(), room);
+  if (red.width > 0) room -= red.width + kBadgeGap;
+  Badge grey = badge_within(ruler, content.changes.text(), room);
+  if (grey.width <= 0 && !content.changes.empty())
+    grey = badge_within(ruler, words::tr("Changed"), room);
+  return {grey, red};
+}
+
+void draw_badge(const Brush& brush, Point corner, const Badge& badge, Color fill) {
+  if (badge.width <= 0) return;
   const scene::PartScope part(brush.list(), scene::PartKind::kWarning);
-  const Type type{.color = brush.colours().on_ink, .anchor = Anchor::kMiddle};
+  const Box box{corner.x, corner.y, badge.width, kBadgeHeight};
   brush.box({box.x, box.y, box.w, 12}, 0, fill);
   brush.box(box, 10, fill);
-  brush.label(centre_of(box), brush.fitted(text.text(), type, box.w - kBadgeSides / 2), type);
+  brush.label(centre_of(box), badge.text,
+              {.color = brush.colours().on_ink, .anchor = Anchor::kMiddle});
 }
 
 }  // namespace
@@ -48,19 +65,16 @@ void draw_clock(const Brush& brush, Point end, const Clock& clock) {
 }
 
 Box badges_box(const Ruler& ruler, const Content& content, const Box& room) {
-  const float red = badge_width(ruler, content.warning, room.w);
-  const float grey = badge_width(ruler, content.changes, room.w);
-  const float width = std::min(room.w, red + grey + (red > 0 && grey > 0 ? kBadgeGap : 0));
+  const auto [grey, red] = badges_within(ruler, content, room.w);
+  const float width = grey.width + red.width + (grey.width > 0 && red.width > 0 ? kBadgeGap : 0);
   return {room.right() - width, room.y, width, kBadgeHeight};
 }
 
 Box draw_badges(const Brush& brush, const Content& content, const Box& room) {
   const Box box = badges_box(brush, content, room);
-  const float red = badge_width(brush, content.warning, room.w);
-  draw_badge(brush, {box.right() - red, box.y, red, box.h}, content.warning,
-             brush.colours().danger);
-  draw_badge(brush, {box.x, box.y, box.w - (red > 0 ? red + kBadgeGap : 0), box.h}, content.changes,
-             brush.colours().second_ink);
+  const auto [grey, red] = badges_within(brush, content, room.w);
+  draw_badge(brush, {box.x, box.y}, grey, brush.colours().second_ink);
+  draw_badge(brush, {box.right() - red.width, box.y}, red, brush.colours().danger);
   return box;
 }
 

@@ -22,6 +22,7 @@ constexpr const char *kMoreButton = "bar.more", *kLessButton = "bar.less",
                      *kScriptButton = "bar.script", *kHandleButton = "bar.show",
                      *kPreviousSlideButton = "bar.previous-slide",
                      *kNextSlideButton = "bar.next-slide", *kBadgeButton = "badge.what-if";
+constexpr float kLongestBar = 1240, kTwoRows = 82;
 constexpr int kSlideGroup = -1, kMoreGroup = -2, kNodeGroup = -3;
 
 std::vector<ButtonFace> node_faces(const Offered& offered) {
@@ -134,9 +135,12 @@ void Overlay::lay(const scene::TextMeasure& measure, const Ground& ground, const
     if (!faces.empty()) faces.back().ends_row = true;
     raised_ = !faces.empty() || has_sheet_ || (raised_ && kind_ == Kind::kForClass);
     if (kind_ != Kind::kOnlyPicture) add_bar_faces(offered, more_, faces);
+    // The scale suits the longest row of buttons, so that it is the same for every row.
+    const scene::Box room = has_picture ? bar : frame.box;
+    const bool has_rows = room.h > kTwoRows * frame.scale;
+    const float scale = has_rows ? frame.scale : std::min(frame.scale, room.w / kLongestBar);
     if (raised_ || !on_slide_ || !has_picture)
-      bar_ =
-          picture::lay_bar(measure, std::move(faces), has_picture ? bar : frame.box, frame.scale);
+      bar_ = picture::lay_bar(measure, std::move(faces), room, scale);
   }
   if (kind_ == Kind::kForClass && bar_.buttons.empty()) {
     handle_ = {.name = kHandleButton,

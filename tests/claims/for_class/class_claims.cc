@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <regex>
 #include <set>
 #include <sstream>
 #include <utility>
@@ -254,6 +255,25 @@ void add_words(Book<M>& book) {
         m.record->commands().begin(), m.record->commands().end(),
         [&](const auto& one) { return one.at.events < m.now && one.line.starts_with(line); });
   });
+  // Each item of the grey badge needs an earlier command.
+  book.states_nothing({"{1}, {2}", "with {1}", "without {1}"});
+  book.claim("Changed: {1}", [](const Said& s, M& m) {
+    const std::map<std::string, std::string> commands = {
+        {"slow network", "link .*delay="},
+        {"lost messages", "link .*loss=|network (lossy|adversarial)"},
+        {"equal timeouts", "equal-timeouts on"},
+        {"with pre-vote", "pre-vote on"},
+        {"without pre-vote", "pre-vote off"},
+        {"with check-quorum", "check-quorum on"},
+        {"without check-quorum", "check-quorum off"}};
+    return std::ranges::all_of(commands, [&](const auto& item) {
+      if (!s.text(1).contains(item.first)) return true;
+      const std::regex wanted(item.second);
+      return std::ranges::any_of(m.record->commands(), [&](const auto& one) {
+        return one.at.events < m.now && std::regex_search(one.line, wanted);
+      });
+    });
+  });
   book.claim("{1} rules are off", [](const Said& s, M& m) {
     return std::cmp_greater_equal(
         std::count_if(m.record->commands().begin(), m.record->commands().end(),
@@ -286,6 +306,7 @@ std::string false_claims(Book<ClassMoment>& book, const picture::Content& conten
                          ClassMoment moment) {
   if (!content.highlights.empty()) moment.highlighted = content.highlights.front().first;
   book.check(content.warning, moment);
+  book.check(content.changes, moment);
   for (const picture::Count& count : content.counts) {
     moment.count = &count;
     book.check(count.what, moment);
