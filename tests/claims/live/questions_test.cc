@@ -91,6 +91,8 @@ TEST_F(ClassQuestion, AFollowerIsDownDuringACompaction) {
   ASSERT_TRUE(press("compact"));
   EXPECT_THAT(words(), HasSubstr("proposes to compact"));
   ASSERT_TRUE(wait(5, [this] { return sight.content.nodes[0].log->compacted == 4; }));
+  click({3});
+  --clicks;  // the menu has closed after the crash, so this question takes one more click
   ASSERT_TRUE(press("crash"));
   EXPECT_TRUE(reads_within(2, "so it needs a snapshot"));
   wall();

@@ -38,22 +38,21 @@ bool offers_what_if(const UiState& state) {
 }
 
 void draw_what_if_pane(PanelContext& c) {
-  constexpr float kScale = 0.68F, kMargin = 8, kBelowBadges = 170;
+  constexpr float kScale = 0.68F, kMargin = 8, kBelowBadges = 146;
   bool& open = c.state.own<WhatIfPane>().open;
   open = open && offers_what_if(c.state) && c.run.session() != nullptr && c.compare == nullptr;
   if (!open || c.state.dialog.open != Dialog::kNone) return;
   picture::Sheet sheet =
       presenting::what_if_sheet(c.view, presenting::WhatIf::can_reset(*c.run.session()));
-  // It lies over the right end of the stage and the logs, just above the bar.
+  // It hangs below the badges, because the bar moves when the tape gets a new branch.
   const float width = std::min(c.layout.w - 2 * kMargin, kScale * picture::kSheetWidth);
-  const float bottom = c.layout.time.y - kMargin;
-  const float top = std::clamp(bottom - 400, 0.0F, c.layout.stage.y + kBelowBadges);
-  picture::lay_sheet(*c.gui.fonts, sheet, {0, 0, width, bottom - top}, kScale);
+  const float top = std::clamp(c.layout.h - 400, 0.0F, c.layout.stage.y + kBelowBadges);
+  picture::lay_sheet(*c.gui.fonts, sheet, {0, 0, width, c.layout.h - kMargin - top}, kScale);
   const scene::Box size = sheet.laid.box;
   if (size.w < 1) return;
   picture::lay_sheet(*c.gui.fonts, sheet, {0, 0, size.w, size.h}, kScale);
   const float right = std::max(c.layout.stage.right() - kMargin, size.w + kMargin);
-  Pane s(c.gui, "###what-if", {right - size.w, bottom - size.h, size.w, size.h}, {}, false, true);
+  Pane s(c.gui, "###what-if", {right - size.w, top, size.w, size.h}, {}, false, true);
   std::string lit;
   for (const picture::ButtonFace& button : sheet.laid.buttons) {
     const Touch touch = s.touch(button.name, button.box, button.enabled);
