@@ -11,8 +11,6 @@
 #include "app/presenting/live/class_offers.h"
 #include "app/presenting/live/fresh_start.h"
 #include "app/presenting/live/next_headline.h"
-#include "app/simulation/decisions/follow.h"
-#include "app/simulation/decisions/record.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/node_names.h"
 
@@ -84,13 +82,6 @@ RunMoment run_moment_of(Venue& venue) {
 bool can_reset(const Controls::Context& context) {
   return context.lecture != nullptr ? context.lecture->improvises()
                                     : WhatIf::can_reset(*context.venue.session());
-}
-
-Status step_back(session::Session& session) {
-  decisions::Reader reader = session.decisions();
-  const decisions::Decision* earlier =
-      decisions::previous_decision(reader, session.position().events, decisions::Rank::kTurn);
-  return session.seek(session::AtEvent{earlier == nullptr ? 0 : earlier->id.event});
 }
 
 QuickOffer tick_offer() { return {"tick", tr("Tick"), tr("Let one tick pass")}; }
@@ -243,8 +234,10 @@ Status Controls::State::start_time(const Context& context, Control::Deed deed) {
   if (deed == kTick && tick_end) play_tick(context.venue, sim::ticks(1));
   stop();
   if (std::exchange(context.playing, false) && deed == kPlay) return ok();
+  if (deed == kStepBack)
+    return go_to_previous_stop(context.venue) ? ok()
+                                              : context.venue.session()->seek(session::AtEvent{0});
   RAFT_TRY(leave_script(context));
-  if (deed == kStepBack) return step_back(*context.venue.session());
   context.playing = deed == kPlay;
   if (deed == kTick) tick_end = view_in(context.venue).position.at + sim::ticks(1);
   if (deed == kNext) {

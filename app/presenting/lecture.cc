@@ -325,6 +325,9 @@ Sight Lecture::show_live(const Pacing& pacing) {
     if (script)
       setting.untold_until = std::min(setting.untold_until, session->shared_with(*script).events);
     setting.hides_mistakes = scene->hides_mistakes && setting.untold_until > 0;
+    // Step back shows how the slide has come about.
+    if (stage_.view().position.events < setting.untold_until && !setting.hides_mistakes)
+      setting.untold_until = 0;
   }
   if (!live_) live_.emplace();
   Sight sight = live_->show(stage_, setting);

@@ -52,7 +52,7 @@ TEST(Glide, NodesMoveInSmallStepsAndEndExactlyAtTheStillPicture) {
                   .list.looks_as(frame_of(after, Form::kRows, nullptr).list));
 }
 
-TEST(Glide, AHeldMessageTravelsToItsPlaceAndOnWhenItIsDelivered) {
+TEST(Glide, AHeldMessageTravelsToItsPlaceAndIsGoneWhenItIsDelivered) {
   const Content without = three_nodes(Role::kLeader, 1);
   Content with = without;
   with.messages = {
@@ -60,16 +60,13 @@ TEST(Glide, AHeldMessageTravelsToItsPlaceAndOnWhenItIsDelivered) {
   Glide glide;
   frame_of(without, Form::kRows, &glide);
   float x = 0;
-  for (const Content* content : {static_cast<const Content*>(&with), &without}) {
-    int frames = 0;
-    for (auto marks = frame_of(*content, Form::kRows, &glide).all(MarkKind::kMessage);
-         glide.moving();
-         marks = frame_of(*content, Form::kRows, &glide).all(MarkKind::kMessage), ++frames) {
-      ASSERT_GT(marks.at(0).box.x, x);
-      x = marks[0].box.x;
-    }
-    EXPECT_GT(frames, 5);
+  int frames = 0;
+  for (auto marks = frame_of(with, Form::kRows, &glide).all(MarkKind::kMessage); glide.moving();
+       marks = frame_of(with, Form::kRows, &glide).all(MarkKind::kMessage), ++frames) {
+    ASSERT_GT(marks.at(0).box.x, x);
+    x = marks[0].box.x;
   }
+  EXPECT_GT(frames, 5);
   EXPECT_TRUE(frame_of(without, Form::kRows, &glide).all(MarkKind::kMessage).empty());
 }
 

@@ -8,8 +8,6 @@ namespace {
 constexpr double kNodeSeconds = 0.6, kLogSeconds = 0.3;
 // A message takes at least this long for its whole way.
 constexpr double kTravelSeconds = 0.6;
-// More of them would only be a swarm that lags behind the logs.
-constexpr std::size_t kMostDelivered = 8;
 
 float eased(double share) {
   const auto t = static_cast<float>(std::clamp(share, 0.0, 1.0));
@@ -79,16 +77,6 @@ std::vector<Message> Glide::travel(const std::vector<Message>& messages) {
     const float reach = before == messages_.end() ? 0 : before->share + step;
     moving_ = moving_ || reach < message.share;
     message.share = std::min(message.share, reach);
-  }
-  for (Message delivered : messages_) {
-    delivered.share += 2 * step;
-    if (delivered.passage >= Passage::kLost || delivered.share >= 1 ||
-        find(messages, delivered) != messages.end() ||
-        shown.size() >= messages.size() + kMostDelivered)
-      continue;
-    delivered.passage = Passage::kOnItsWay;
-    shown.push_back(std::move(delivered));
-    moving_ = true;
   }
   messages_ = shown;
   return shown;

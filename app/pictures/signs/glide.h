@@ -38,8 +38,8 @@ class Glide {
   float appear(NodeId node, std::size_t place);
   // Returns how far a new entry has dropped into its cell, from 0 to 1.
   float drop(NodeId node, std::uint64_t index, Term term);
-  // Lets each message travel to its place, and a delivered one on to its receiver. A script needs
-  // this, because it sends and delivers messages while no time passes.
+  // Lets each message travel to its place. A script needs this, because it sends messages while no
+  // time passes. A delivered message is gone at once, because its receiver shows its effect.
   std::vector<Message> travel(const std::vector<Message>& messages);
 
  private:

@@ -120,7 +120,7 @@ void complete_stop(session::Session& session) {
   }
 }
 
-bool go_to_previous_stop(Venue& venue, std::uint64_t earliest) {
+bool go_to_previous_stop(Venue& venue) {
   const ToldRun run = told_run_in(venue);
   const sim::Position now = run.view.position;
   std::uint64_t shown = now.events;
@@ -134,8 +134,7 @@ bool go_to_previous_stop(Venue& venue, std::uint64_t earliest) {
            (one.stops_class() && one.effect().reason != nullptr);
   };
   decisions::Reader reader = decisions_of(run);
-  const Decision* previous = reader.latest({shown, 0}, {.rank = decisions::Rank::kStep}, stops,
-                                           std::max<std::uint64_t>(earliest, 1));
+  const Decision* previous = reader.latest({shown, 0}, {.rank = decisions::Rank::kStep}, stops, 1);
   if (previous == nullptr) return false;
   const std::uint64_t event = previous->id.event;
   const bool is_command = previous->command != nullptr;
