@@ -160,7 +160,7 @@ constexpr auto kWatchActions = std::to_array<ActionInfo>({
      OnWindow{.act = ask_for_branch, .why_off = why_not_in_trial, .needs = Needs::kActing, .use = Use::kRun}},
     {action::kFaults, Menu::kSession, 440, "Faults…", "F3", key::kF3, false, "Faults: links, network, nodes", "",
      OnWindow{.act = toggle_faults, .on = [](const UiState& state) { return state.faults_open; }, .needs = Needs::kActing, .use = Use::kRun}, kAfterLine},
-    {action::kWhatIf, Menu::kSession, 445, "What if…", "", 0, false, "Change the world, or switch off a rule", "",
+    {action::kWhatIf, Menu::kNone, 445, "What if…", "", 0, false, "Change the world, or switch off a rule", "",
      OnWindow{.act = [](Common& app) { app.state().own<WhatIfPane>().open = true; }, .why_off = [](Common& app) { return offers_what_if(app.state()) ? "" : tr("Only Watch and the class picture have this sheet"); }, .needs = Needs::kActing, .use = Use::kCommand}},
     {action::kOptions, Menu::kSession, 450, "Raft's options…", "", 0, false, "Pre-vote, check-quorum, timeouts and log compaction", "",
      OnWindow{.act = [](Common& app) { open_dialog(app, Dialog::kOptions); }, .needs = Needs::kActing, .use = Use::kOptions}},

@@ -181,6 +181,7 @@ void draw_more_actions(PanelContext& c, Surface& s, const scene::Box& box,
   };
   for (const Action action : {action::kFaults, action::kOptions})
     add(action, tr(info(action).label));
+  if (!c.state.shown.has(Show::kStep)) add(action::kWhatIf, tr(info(action::kWhatIf).label));
   add(action::kPropose, tr("Type a command"));
   if (c.state.shown.has(Show::kStep))
     add(action::kNextAtNode, c.part<StepInWatch>().next_at_node_label(c));
