@@ -107,6 +107,15 @@ std::string controls_html(Talk& talk, const host::Host& host) {
     nodes += switch_button("node " + std::to_string(node.id.value),
                            lesson::name_of_node(node.id, names), node.id == controls.chosen());
   }
+  std::string sheet;
+  const picture::Sheet what_if = controls.sheet(talk.context());
+  for (const picture::SheetRow& row : what_if.rows) {
+    for (const picture::ButtonFace& one : row.buttons)
+      sheet += switch_button("button " + one.name, one.label, row.on);
+  }
+  if (!sheet.empty())
+    sheet = orders_html(sheet + order_button("button " + what_if.reset.name, what_if.reset.label,
+                                             what_if.reset.enabled));
   const std::string command = element(
       "button",
       R"( class="plain" data-order="type")" +
@@ -114,7 +123,7 @@ std::string controls_html(Talk& talk, const host::Host& host) {
               "data-prompt",
               lesson::with_names(tr("A command, such as cut n1->n2 or partition n1 n2"), names)),
       pages::escaped(tr("Type a command…")));
-  return orders_html(turns + buttons_html(controls.bar(talk.context()))) +
+  return orders_html(turns + buttons_html(controls.bar(talk.context()))) + sheet +
          orders_html(buttons_html(controls.more(talk.context())) + command) +
          orders_html(nodes + buttons_html(controls.node_buttons(talk.context())) +
                      messages_html(talk));

@@ -197,6 +197,7 @@ std::string log_description(const std::optional<Log>& log) { return log_words({.
 std::vector<std::string> description_of(const Content& content, Form form) {
   std::vector<std::string> lines;
   if (!content.warning.empty()) lines.push_back(content.warning.text());
+  if (!content.changes.empty()) lines.push_back(content.changes.text());
   if (content.exhibit) {
     for (const std::string& line : exhibit_description(content)) lines.push_back(line);
     return lines;

@@ -7,6 +7,7 @@
 #include "app/pictures/class_picture/head.h"
 #include "app/pictures/class_picture/option_cards.h"
 #include "app/pictures/class_picture/stage.h"
+#include "app/pictures/class_picture/what_if_sheet.h"
 #include "app/pictures/scene/parts.h"
 #include "app/pictures/signs/signs.h"
 
@@ -73,10 +74,14 @@ TextBlock text_of(const Ruler& ruler, const Words& words, Point room, bool narro
 struct Wrapped {
   Wrapped(const Ruler& ruler, const Words& words, const Frame& frame, const Content& content = {})
       : live(shows_clock(words, frame)), options(ruler, words, inner_of(frame).w, frame.narrow) {
-    const float width = inner_of(frame).w;
+    // Beside the sheet, only the words of free play can wrap without moving the rows.
+    const float sheet = live && words.beside_sheet ? kSheetWidth - 20 : 0;
+    const float width = inner_of(frame).w - sheet;
     if (live) {
-      const float room = std::max(200.0F, width - clock_width(ruler, *words.clock));
-      top = content.warning.empty() && words.corner.empty() ? 10 : kTab - 3;
+      const float room =
+          std::max(200.0F, width - (sheet > 0 ? 0 : clock_width(ruler, *words.clock)));
+      top = content.warning.empty() && content.changes.empty() && words.corner.empty() ? 10
+                                                                                       : kTab - 3;
       headline = live_headline_of(ruler, words, room, top);
       top = std::clamp(kLiveHeadline - headline.height(), top,
                        std::max(top, kLiveMiddle - headline.height() / 2));
@@ -140,7 +145,8 @@ class Composer {
     } else if (!picture.content.exhibit && picture.words.above_bar && !frame.narrow) {
       head = std::max(head, kLiveHead);
     }
-    if (!picture.content.warning.empty() || !picture.words.corner.empty())
+    if (!picture.content.warning.empty() || !picture.content.changes.empty() ||
+        !picture.words.corner.empty())
       head = std::max(head, kTab);
     // An exhibit takes all room that its words leave, unless they change while time passes.
     const bool keeps_foot = !picture.content.exhibit ||
@@ -194,7 +200,8 @@ class Composer {
       words_.headline.draw(brush_, {inner_.x, words_.top},
                            picture_.words.alarmed ? c.danger : c.ink);
     }
-    if (words_.live) draw_clock(brush_, {inner_.right(), kLiveMiddle + 1}, *picture_.words.clock);
+    if (words_.live && !picture_.words.beside_sheet)
+      draw_clock(brush_, {inner_.right(), kLiveMiddle + 1}, *picture_.words.clock);
     if (!picture_.content.nodes.empty()) draw_stage();
     if (exhibit_in<NewRunCard>(picture_.content) != nullptr)
       draw_exhibit(
@@ -338,7 +345,8 @@ class Composer {
   }
 
   bool foot_may_have_counts() const {
-    return lying_counts_width() > 0 && !count_row_ && foot_.h > 0 && words_.options.height() <= 0;
+    return !picture_.words.beside_sheet && lying_counts_width() > 0 && !count_row_ && foot_.h > 0 &&
+           words_.options.height() <= 0;
   }
 
   void draw_foot() {
@@ -370,19 +378,10 @@ class Composer {
   void draw_top_edge(const Box& all) const {
     const Palette& c = brush_.colours();
     Box free{inner_.x, 0, inner_.w, kTab};
-    if (!picture_.content.warning.empty()) {
+    if (picture_.content.violated && !picture_.content.warning.empty())
       brush_.box(all, 0, {}, {c.danger, 8});
-      const std::string warning = picture_.content.warning.text();
-      const float width = brush_.width(warning, kSmallestText) + 32;
-      const Box tab{inner_.right() - width, 0, width, kTab};
-      if (width <= inner_.w) {
-        const scene::PartScope part(brush_.list(), scene::PartKind::kWarning);
-        brush_.box({tab.x, 0, tab.w, 12}, 0, c.danger);
-        brush_.box(tab, 10, c.danger);
-        brush_.label(centre_of(tab), warning, {.color = c.on_ink, .anchor = Anchor::kMiddle});
-        free.w -= width + 12;
-      }
-    }
+    if (const Box badges = draw_badges(brush_, picture_.content, free); badges.w > 0)
+      free.w -= badges.w + 12;
     brush_.try_label({free.right(), 20}, picture_.words.corner,
                      {kSmallestText, c.second_ink, Font::kPlain, Anchor::kEnd}, free);
   }

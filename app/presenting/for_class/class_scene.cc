@@ -6,6 +6,7 @@
 #include "app/presenting/for_class/close_ups.h"
 #include "app/presenting/for_class/content_parts.h"
 #include "app/presenting/for_class/shown_values.h"
+#include "app/presenting/what_if.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/teaching/lesson/close_up_focus.h"
 #include "app/teaching/story/played/moving.h"
@@ -144,7 +145,7 @@ Result<ClassScene> ClassScene::of(session::Session& session, std::vector<Cue> cu
     Stage stage;
     Moment& moment = scene.moments_.back();
     moment.content = scene.cluster_at(scene.size() - 1, session, stage, moment.cue.covers);
-    if (const words::Phrase on = mistakes_words(session.view());
+    if (const words::Phrase on = rules_off_words(session.view());
         !subject.hides_mistakes && !moment.content.warning.empty() && moment.content.warning != on)
       moment.mistakes = on.text();
     (ring ? scene.ring_ : scene.rows_).add(moment.content);

@@ -7,6 +7,7 @@
 
 #include "app/pictures/desk_picture/leadership.h"
 #include "app/presenting/for_class/content_parts.h"
+#include "app/presenting/what_if.h"
 #include "app/simulation/analysis/island_verdict.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/stores.h"
@@ -333,16 +334,6 @@ void keep_traffic_of_shown_clients(Content& content) {
 
 }  // namespace
 
-words::Phrase mistakes_words(const sim::ClusterView& view) {
-  std::set<raft::Mistake> on;
-  for (const sim::NodeView& node : view.nodes) {
-    for (const raft::Mistake mistake : node.mistakes.list()) on.insert(mistake);
-  }
-  if (on.empty()) return {};
-  return on.size() == 1 ? phrase("Mistake on: {1}", raft::mistake_name(*on.begin()))
-                        : phrase("{1} mistakes are on", on.size());
-}
-
 picture::Disk disk_of(const sim::NodeView& node) {
   using enum sim::DiskFaultKind;
   if (node.unknown.disk) return picture::Disk::kSound;
@@ -428,12 +419,15 @@ Content content_of(const Stage& stage, const Subject& subject) {
     keep_traffic_of_shown_clients(content);
   }
   if (subject.only_terms) keep_to_logs(content);
-  if (!subject.hides_mistakes && !stage.covers().hides(lesson::Coverable::kChecks))
-    content.warning = mistakes_words(view);
+  if (!subject.hides_mistakes && !stage.covers().hides(lesson::Coverable::kChecks)) {
+    content.warning = rules_off_words(view);
+    content.changes = changes_words(view);
+  }
   // In free play, a new violation has the headline. A script may go on to show the right way.
   const bool warns = subject.is_free_play() ? !broken || content.warning.empty()
                                             : broken || !content.warning.empty();
   if (alarm && warns) content.warning = violation_title(*alarm);
+  content.violated = alarm && !content.warning.empty();
   return content;
 }
 

@@ -55,7 +55,5 @@ picture::Client laptop_of(const sim::ClusterView& view, const sim::RequestView& 
 void add_clients(const Stage& stage, const Subject& subject, picture::Content& content);
 // Marks the facts that contradict each other.
 void add_violation(const Stage& stage, const Subject& subject, picture::Content& content);
-// Names the mistakes that are on. It is empty without one.
-words::Phrase mistakes_words(const sim::ClusterView& view);
 
 }  // namespace presenting
