@@ -96,6 +96,20 @@ std::vector<Decision> shown_stop(const ToldRun& run, sim::Instant since, double 
   return stops;
 }
 
+std::vector<Decision> newest_stop(const ToldRun& run) {
+  std::vector<Decision> stop = shown_stop(run, before(run.view.position.at, kJustNow));
+  if (stop.empty()) return stop;
+  std::erase_if(stop, [newest = stop.back()](const Decision& one) {
+    return one.at != newest.at && !answer_the_same(one, newest);
+  });
+  return stop;
+}
+
+std::optional<std::uint64_t> first_event_of_stop(const ToldRun& run) {
+  const std::vector<Decision> stop = newest_stop(run);
+  return stop.empty() ? std::nullopt : std::optional(stop.front().id.event);
+}
+
 bool is_answer(const Decision& decision) {
   return decision.letter.id != 0 && decision.who.client == 0 && decision.rank() != Rank::kTurn &&
          decision.rank() != Rank::kFault && decision.write_of(ValueKind::kLog) == nullptr;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "app/presenting/told_run.h"
@@ -23,6 +24,11 @@ bool is_stop(const decisions::Decision& decision, const sim::ClusterView& view,
 // shown until it arrives. Any other decision is shown from `since` on, or while its messages fly.
 std::vector<decisions::Decision> shown_stop(const ToldRun& run, sim::Instant since,
                                             double ticks_per_second = 0);
+
+// The same without the refusals of earlier stops, while time stands.
+std::vector<decisions::Decision> newest_stop(const ToldRun& run);
+// Returns nullopt if the picture shows no stop.
+std::optional<std::uint64_t> first_event_of_stop(const ToldRun& run);
 
 // True for a vote or a refusal. It changes little in the picture, so only its message shows it.
 bool is_answer(const decisions::Decision& decision);

@@ -96,7 +96,7 @@ TEST(SnapshotRows, ACompactionSaysWhyItEndsAtItsIndex) {
   session::Session session = run_of(kAbsent);
   const std::string why =
       "5 applied entries have reached log-gc-count 4. n3's match is 1, but a leader keeps at most "
-      "half of these entries for it: 3. So it compacts up to 2.";
+      "half of these entries for it, rounded up: 3. So it compacts up to 2.";
   const Account proposed = account_after(session, 146);
   EXPECT_EQ(decided(proposed), why);
   ASSERT_EQ(proposed.snapshot_rows.logs.size(), 1U);

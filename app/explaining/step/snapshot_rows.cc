@@ -212,6 +212,14 @@ bool proposes(const Decision& decision) {
          decision.rule == decisions::AnyRule(kv::Rule::kCompactsOnOrder);
 }
 
+// A leader drops its own proposal during a transfer, for example.
+bool is_kept(decisions::Reader& reader, const Decision& proposal) {
+  return reader.first(proposal.id, decisions::after_event(proposal.id.event), {},
+                      [](const Decision& one) {
+                        return one.rank() == decisions::Rank::kRefusal;
+                      }) == nullptr;
+}
+
 // `decision` proposes the compaction or carries it out. It is null if that lies too far back.
 LogRow compaction_row(decisions::Reader& reader, const sim::NodeView& node,
                       const Decision* decision, std::uint64_t since) {
@@ -261,7 +269,11 @@ SnapshotRows snapshot_rows(decisions::Reader reader, const sim::ClusterView& vie
 
   SnapshotRows rows;
   const Decision* compaction = reader.latest(
-      end, {}, [](const Decision& one) { return proposes(one) || compacts(one); }, event);
+      end, {},
+      [&reader](const Decision& one) {
+        return compacts(one) || (proposes(one) && is_kept(reader, one));
+      },
+      event);
   const Journey* first = all.empty() ? nullptr : &all.front().second;
   const sim::NodeView* node = view.node(compaction != nullptr ? compaction->who.node
                                         : first != nullptr    ? first->from

@@ -204,6 +204,8 @@ std::vector<std::string> description_of(const Content& content, Form form) {
   }
   lines.push_back(network_words(content));
   for (const Node& node : content.nodes) lines.push_back(node_words(content, node, form));
+  for (const Reason& reason : content.reasons)
+    lines.push_back(tr("{1}: “{2}”", names_of(content, reason.nodes), reason.text()));
   lines.push_back(duplicates_words(content));
   lines.push_back(messages_words(content));
   for (const Client& client : content.clients) {

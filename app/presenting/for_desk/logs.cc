@@ -13,6 +13,7 @@
 #include "app/presenting/for_desk/earlier_rows.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/entry_history.h"
+#include "app/simulation/analysis/node_change.h"
 #include "app/simulation/analysis/nodes.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/stores.h"
@@ -85,7 +86,7 @@ std::optional<picture::Progress> progress_at_desk(const sim::ClusterView& view,
 
 std::string marks_sentence(const sim::NodeView* leader, const picture::Content& content) {
   using words::tr;
-  if (leader == nullptr) return tr("Only a leader keeps match and next, and no node leads.");
+  if (leader == nullptr) return tr("Only a leader keeps match and next.");
   const std::string name = words::node_label(leader->id);
   for (const picture::Node& node : content.nodes) {
     if (!node.progress) continue;
@@ -162,7 +163,7 @@ picture::Node values_of(const sim::ClusterView& view, const sim::NodeView& node)
   // A trace need not report compactions.
   if (!unknown.disk || node.snapshot_index.value > 0) out.first = node.first.value;
   // A lying disk may lack what it has confirmed, and a lost disk keeps its old figure.
-  if (!unknown.durable && !node.disk_lies) out.stabled = std::min(node.durable, node.last).value;
+  if (!unknown.durable && !node.disk_lies) out.stabled = analysis::stabled_of(node).value;
   return out;
 }
 

@@ -1,44 +1,14 @@
 #include "app/presenting/live/decide_again.h"
 
-#include <algorithm>
 #include <cstdint>
 
-#include "app/simulation/decisions/record.h"
+#include "app/presenting/stops.h"
 
 namespace presenting {
-namespace {
-
-// A message that has been held for longer is history, and so is any other decision after a moment.
-constexpr sim::Duration kLongestFlight = sim::ticks(10), kLastMoment{500};
-
-// Returns the number of the event after the present one if nothing has just been decided.
-std::uint64_t deciding_event(session::Session& session) {
-  using decisions::Decision;
-  const sim::ClusterView& view = session.view();
-  const sim::Instant now = view.position.at;
-  const decisions::Id end = decisions::after_event(view.position.events);
-  decisions::Reader reader = session.decisions();
-  reader.limit_replays(1);
-  std::uint64_t event = end.event;
-  for (const sim::MessageView& message : view.messages) {
-    const Decision* sender = reader.sender_of(message.id, end);
-    if (sender != nullptr && sender->at + kLongestFlight >= now)
-      event = std::min(event, sender->id.event);
-  }
-  const decisions::Needs notable{.rank = decisions::Rank::kSetback};
-  const auto fits = [&notable](const Decision& one) {
-    return one.rank() >= notable.rank && one.command == nullptr;
-  };
-  for (const Decision* one = reader.latest(end, notable, fits);
-       one != nullptr && one->at + kLastMoment >= now; one = reader.latest(one->id, notable, fits))
-    event = std::min(event, one->id.event);
-  return std::max<std::uint64_t>(event, 1);
-}
-
-}  // namespace
 
 Result<std::vector<TakenBack>> go_before_decision(session::Session& session) {
-  const std::uint64_t last = session.position().events, first = deciding_event(session);
+  const std::uint64_t last = session.position().events;
+  const std::uint64_t first = first_event_of_stop(told_run(session)).value_or(last + 1);
   std::vector<TakenBack> events;
   // A run on real database files cannot go back.
   if (first > last || !session.seek(session::AtEvent{first - 1})) return events;

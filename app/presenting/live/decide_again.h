@@ -14,8 +14,8 @@ struct TakenBack {
   std::optional<sim::Command> command{};
 };
 
-// Goes back to before the decisions that have sent the messages in flight, and before the notable
-// ones of the last moment. Returns the events since then. If there are none, the run stays.
+// Goes back to before the stop that is shown (stops.h). Returns the events since then. Without a
+// stop, the run stays.
 Result<std::vector<TakenBack>> go_before_decision(session::Session& session);
 // Lets the same time pass, with the same commands. It leaves out a command that is impossible now,
 // such as the loss of a message that nobody has sent.

@@ -102,11 +102,7 @@ bool is_incomplete(session::Session& session, const std::vector<Decision>& stop)
 }  // namespace
 
 void complete_stop(session::Session& session) {
-  std::vector<Decision> stop = shown_stop(told_run(session), session.position().at);
-  // Those of earlier stops have had their time.
-  std::erase_if(stop, [newest = stop.empty() ? Decision{} : stop.back()](const Decision& one) {
-    return one.at != newest.at && !answer_the_same(one, newest);
-  });
+  std::vector<Decision> stop = newest_stop(told_run(session));
   while (!stop.empty() && is_incomplete(session, stop) && session.step_event()) {
     if (stop_of_event(session, false) == nullptr) continue;
     const Decision first = stop.back();
@@ -122,13 +118,7 @@ void complete_stop(session::Session& session) {
 
 bool go_to_previous_stop(Venue& venue) {
   const ToldRun run = told_run_in(venue);
-  const sim::Position now = run.view.position;
-  std::uint64_t shown = now.events;
-  const std::vector<Decision> stop = shown_stop(run, now.at);
-  for (const Decision& one : stop) {
-    if (one.at == stop.back().at || answer_the_same(one, stop.back()))
-      shown = std::min(shown, one.id.event);
-  }
+  const std::uint64_t shown = first_event_of_stop(run).value_or(run.view.position.events);
   const auto stops = [&run](const Decision& one) {
     return one.command != nullptr || is_stop(one, run.view) ||
            (one.stops_class() && one.effect().reason != nullptr);

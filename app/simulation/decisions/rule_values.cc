@@ -373,8 +373,8 @@ Values chosen_compaction(const Seen& seen) {
     why = least.value == through
               ? phrase("{1}'s match is {2}, so the later entries stay for it.", peer, least)
               : phrase(
-                    "{1}'s match is {2}, but a leader keeps at most half of these entries for it: "
-                    "{3}.",
+                    "{1}'s match is {2}, but a leader keeps at most half of these entries for it, "
+                    "rounded up: {3}.",
                     peer, least, seen.applied.value - through);
   }
   const words::Phrase length =

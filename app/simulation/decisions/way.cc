@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "app/simulation/decisions/snapshot_track.h"
 #include "app/simulation/decisions/words.h"
 #include "app/simulation/teller/labels.h"
 
@@ -130,12 +131,20 @@ EndEvent keep_way_of_election(Reader& reader, std::uint64_t term, Decisions& all
   return next != nullptr ? EndEvent(UINT64_MAX) : std::nullopt;
 }
 
-// A snapshot ends when its receiver has saved it, or has crashed before that.
+EndEvent skip_of(raft::NodeId receiver, std::uint64_t from, const Decisions& all) {
+  SnapshotTrack track(receiver);
+  for (const Decision& one : all) {
+    if (track.see(one) == SnapshotStage::kSkipped && one.id.event >= from) return one.id.event;
+  }
+  return std::nullopt;
+}
+
+// A snapshot ends when its receiver has saved or skipped it, or has crashed before that.
 EndEvent keep_way_of_snapshot(Reader& reader, raft::NodeId receiver, std::uint64_t from,
                               Decisions& all) {
   for (;;) {
     const auto install = std::find_if(all.begin(), all.end(), is_install);
-    if (install == all.end()) return std::nullopt;
+    if (install == all.end()) return skip_of(receiver, from, all);
     const Decision* end = reader.first(
         {install->id.event, install->id.number + 1}, after_event(reader.end()),
         {.written = kinds(kStored, kRunning), .owner = receiver.value},
@@ -174,7 +183,8 @@ Result<Way> way_of(Reader& reader, const Thread& thread, std::uint64_t from) {
                                        : keep_way_of_entry(all, thread.kind == Kind::kRequest);
   Way way{.steps = {}, .has_ended = end.has_value()};
   std::uint64_t index = 0;
-  bool is_short = false;  // the latest step has a short label
+  std::ptrdiff_t attempt = 0;  // the first step since the latest fresh start
+  bool is_short = false;       // the latest step has a short label
   for (const Decision& one : all) {
     if (end && one.id.event > *end) break;
     if (index == 0 || is_by_leader(one)) index = is_append(one) ? one.indexes.high : index;
@@ -182,7 +192,7 @@ Result<Way> way_of(Reader& reader, const Thread& thread, std::uint64_t from) {
     const Way::Step step{one.position(), label.empty() ? clause : label, clause,
                          thread.kind == Kind::kEntry ? thread.number : index};
     const bool is_repeat =
-        std::any_of(way.steps.begin(), way.steps.end(), [&](const Way::Step& known) {
+        std::any_of(way.steps.begin() + attempt, way.steps.end(), [&](const Way::Step& known) {
           return known.label == step.label && known.index == step.index;
         });
     const bool shares_event = !way.steps.empty() && way.steps.back().at == step.at;
@@ -190,6 +200,8 @@ Result<Way> way_of(Reader& reader, const Thread& thread, std::uint64_t from) {
     if (shares_event) way.steps.pop_back();
     way.steps.push_back(step);
     is_short = !label.empty();
+    if (has_written(one, kRunning) || one.rule == AnyRule(WorldRule::kStopsSendingSnapshot))
+      attempt = std::ssize(way.steps) - 1;
   }
   return way;
 }

@@ -170,6 +170,8 @@ std::optional<std::uint64_t> number_of(const sim::ClusterView& view, const Opera
   if (node != nullptr && !needs_follower(operand.number)) return number_of(*node, operand.number);
   const sim::ProgressView* known = find_progress(view, operand.node, operand.follower);
   if (known == nullptr) return std::nullopt;
+  // An own core that reports nothing of this follower has only the defaults.
+  if (view.config.program != nullptr && !known->progress.recently_active) return std::nullopt;
   // No next is 0, so an own core has left it out.
   if (operand.number == Number::kNext && known->progress.next.value == 0) return std::nullopt;
   return (operand.number == Number::kMatch ? known->progress.match : known->progress.next).value;

@@ -9,6 +9,7 @@
 #include "app/front_ends/window/features/watch/questions.h"
 #include "app/pictures/log_table/table.h"
 #include "app/presenting/for_desk/logs.h"
+#include "app/simulation/analysis/node_change.h"
 #include "app/simulation/teller/labels.h"
 
 namespace ui {
@@ -40,7 +41,7 @@ std::string indexes_words(const sim::NodeView& node) {
   return tr("{1}: applied {2}, commit {3}, stabled {4}, last {5}", words::node_label(node.id),
             words::figure_text(node.applied.value, unknown.applied),
             words::figure_text(node.commit.value, unknown.commit),
-            words::figure_text(std::min(node.durable, node.last).value,
+            words::figure_text(analysis::stabled_of(node).value,
                                node.disk_lies ? sim::Untold(true) : unknown.durable),
             words::figure_text(node.last.value, unknown.last));
 }
@@ -68,7 +69,8 @@ void touch_field(PanelContext& c, Surface& s, const Touch& touch, const sim::Nod
 void touch_leader_mark(PanelContext& c, Surface& s, const Touch& touch,
                        const picture::TableHit& hit, raft::NodeId follower) {
   const sim::NodeView* const leader = presenting::marking_leader(c.view, c.state.selected_node());
-  if (leader == nullptr) return;
+  // An own core need not report next.
+  if (leader == nullptr || (hit.part == TablePart::kNext && hit.index == 0)) return;
   const std::string own = words::node_label(leader->id), other = words::node_label(follower);
   const bool is_match = hit.part == TablePart::kMatch;
   Tip tip{is_match
