@@ -66,10 +66,10 @@ void carry_as(Parcel& parcel, std::optional<session::Target>& target, Parts Kind
 
 void carry_options(Parcel& parcel, Options& options) {
   auto& [format, view, all, close_up, at, from, to, width, height, theme, fps, speed, even, name,
-         story, slide, handout] = options;
+         story, slide, handout, hides_mistakes] = options;
   std::string theme_name(theme == nullptr ? "" : theme->name);
   parcel(format, view, all, close_up, width, height, theme_name, fps, speed, even, name, slide.step,
-         slide.number, handout);
+         slide.number, handout, hides_mistakes);
   theme = scene::find_theme(theme_name);
   static_assert(std::variant_size_v<session::Target> == 5);
   for (std::optional<session::Target>* target : {&at, &from, &to}) {

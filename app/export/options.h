@@ -45,8 +45,9 @@ struct Options {
   // The lesson that the run belongs to, or null. Slides need one. A film or a page follows it,
   // unless it shows only a part of the run.
   std::shared_ptr<const story::Outline> story;
-  SlideName slide{};     // a picture shows this slide, and not a moment
-  bool handout = false;  // the slides have each question only once, with its answer
+  SlideName slide{};            // a picture shows this slide, and not a moment
+  bool handout = false;         // the slides have each question only once, with its answer
+  bool hides_mistakes = false;  // a lesson or a puzzle has not revealed them yet
   bool needs_slides() const { return format == Format::kSlides || slide; }
   bool follows_story() const { return story != nullptr && !from && !to; }
 };

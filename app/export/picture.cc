@@ -76,6 +76,7 @@ Picture::Picture(const scene::TextMeasure& measure, const Options& options, cons
       ticks_per_second_(film_ ? static_cast<double>(options.millis_per_second) / 1000 : 0) {
   std::erase_if(notes_, [](const auto& mark) { return mark.kind != session::MarkKind::kNote; });
   all_messages_ = options.all_messages;
+  hides_mistakes_ = options.hides_mistakes;
   if (options.from && !film_) from_ = range.from.at;
   const double natural = std::min(width_ / kWidth, height_ / kHeight);
   // Do not scale down too far, so that the text stays readable.
@@ -118,7 +119,7 @@ const scene::DisplayList& Picture::build(session::Session& session) {
   const scene::Box stage{0, head, page_.w, std::max(1.0f, page_.h - head - foot)};
   painter_.draw({list_, theme_}, session,
                 {.view = view_, .box = stage, .from = from_, .all_messages = all_messages_});
-  presenting::draw_badges_of({list_, theme_}, session.view(), stage);
+  if (!hides_mistakes_) presenting::draw_badges_of({list_, theme_}, session.view(), stage);
   if (head > 0) draw_head(session, {0, 0, page_.w, head});
   draw_caption(session, {0, page_.h - foot, page_.w, foot}, note);
   return list_;
@@ -165,6 +166,7 @@ void Picture::draw_for_class(session::Session& session) {
   stage_.show(session);
   free_play_.show(stage_, {.seconds = frame_seconds_,
                            .ticks_per_second = ticks_per_second_,
+                           .hides_mistakes = hides_mistakes_,
                            .names = names_,
                            .caption = std::string(note_at(notes_, session.position())),
                            .session = &session});

@@ -58,7 +58,7 @@ class Picture {
   int width_, height_;
   std::string title_;                 // shown above the picture; may be empty
   std::vector<session::Mark> notes_;  // the author's `say` commands, by position
-  bool all_messages_ = false;
+  bool all_messages_ = false, hides_mistakes_ = false;
   std::optional<sim::Instant> from_;  // the start of the sequence view in a still picture
   scene::Style note_style_{.size = 17, .weight = 500};
   std::size_t note_lines_ = 0;  // that the foot has room for

@@ -79,6 +79,10 @@ RunMoment run_moment_of(Venue& venue) {
   return {venue.runs(), session->active_branch(), session->position()};
 }
 
+bool hides_mistakes(const Controls::Context& context) {
+  return context.lecture != nullptr ? context.lecture->hides_mistakes() : context.hides_mistakes;
+}
+
 bool can_reset(const Controls::Context& context) {
   return context.lecture != nullptr ? context.lecture->improvises()
                                     : WhatIf::can_reset(*context.venue.session());
@@ -110,8 +114,9 @@ struct Controls::State {
   std::optional<sim::Instant> tick_end;
   Flow flow;
   double speed = 0;
-  RunMoment left_at;       // where the motion has left the run
-  words::Phrase why_none;  // why nothing happens next; it holds only at `left_at`
+  RunMoment left_at;                  // where the motion has left the run
+  std::optional<RunMoment> furthest;  // where Step back was first pressed
+  words::Phrase why_none;             // why nothing happens next; it holds only at `left_at`
   // The run, and the lecture's place and jumps, at the last look.
   std::optional<std::tuple<std::uint64_t, Lecture::Place, std::uint64_t>> turn;
 };
@@ -131,8 +136,7 @@ ControlList Controls::State::bar(const Context& context) const {
     // The receiver may need time for its disk.
     if (!all[1].enabled()) all.push_back({tick_offer(), kTick, 2});
   } else {
-    if (can_act)
-      all.push_back({{"step-back", tr("Step back"), tr("Go to the previous stop")}, kStepBack, 1});
+    all.push_back({{"step-back", tr("Step back"), tr("Go to the previous stop")}, kStepBack, 1});
     all.push_back({{"play", context.playing ? tr("Pause") : tr("Play"),
                     tr("Start or stop time. Long waits are skipped")},
                    kPlay,
@@ -153,6 +157,11 @@ ControlList Controls::State::bar(const Context& context) const {
   }
   all.push_back(
       {{"what-if", tr("What if…"), tr("Change the world, or switch off a rule")}, kSheet, 5});
+  // A button whose command is missing is disabled.
+  if (hides_mistakes(context)) {
+    all.back().deed = kCommand;
+    all.back().offer.what = tr("The sheet would show a mistake that is still hidden");
+  }
   return all;
 }
 
@@ -199,6 +208,7 @@ void Controls::State::notice_turn(const Context& context) {
                        lecture != nullptr ? lecture->place() : Lecture::Place{},
                        lecture != nullptr ? lecture->jumps() : 0);
   if (std::exchange(turn, now).value_or(now) != now) {
+    furthest.reset();
     chosen = {};
     close_up = {};
     wants_columns = has_sheet = false;
@@ -234,10 +244,17 @@ Status Controls::State::start_time(const Context& context, Control::Deed deed) {
   if (deed == kTick && tick_end) play_tick(context.venue, sim::ticks(1));
   stop();
   if (std::exchange(context.playing, false) && deed == kPlay) return ok();
-  if (deed == kStepBack)
-    return go_to_previous_stop(context.venue) ? ok()
-                                              : context.venue.session()->seek(session::AtEvent{0});
-  RAFT_TRY(leave_script(context));
+  // After Step back, Next plays the same run again, up to where the class has been.
+  const RunMoment here = run_moment_of(context.venue);
+  const bool retraces = furthest && std::get<0>(*furthest) == std::get<0>(here) &&
+                        std::get<1>(*furthest) == std::get<1>(here) &&
+                        std::get<2>(here).events < std::get<2>(*furthest).events;
+  if (!retraces) furthest.reset();
+  if (deed == kStepBack) {
+    furthest = furthest.value_or(here);
+    return go_to_previous_stop(context.venue);
+  }
+  if (deed != kNext || !retraces) RAFT_TRY(leave_script(context));
   context.playing = deed == kPlay;
   if (deed == kTick) tick_end = view_in(context.venue).position.at + sim::ticks(1);
   if (deed == kNext) {
@@ -288,7 +305,7 @@ std::vector<Button> Controls::node_buttons(const Context& context) const {
 }
 
 picture::Sheet Controls::sheet(const Context& context) const {
-  if (!has_sheet() || context.venue.session() == nullptr) return {};
+  if (!has_sheet() || context.venue.session() == nullptr || hides_mistakes(context)) return {};
   picture::Sheet sheet = what_if_sheet(view_in(context.venue), can_reset(context));
   for (picture::SheetRow& row : sheet.rows) {
     for (picture::ButtonFace& button : row.buttons)

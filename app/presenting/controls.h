@@ -38,8 +38,9 @@ class Controls {
     bool& playing;     // while it is set, the front end passes the time, and skips idle time
     // Runs a command, after Lecture::before_action(). Without it, the controls do both themselves.
     std::function<Status(const sim::Command&)> act{};
-    Secrets secrets{};          // a lecture knows its own
-    WhatIf* what_if = nullptr;  // set it if Watch has the sheet, too
+    Secrets secrets{};            // a lecture knows its own
+    WhatIf* what_if = nullptr;    // set it if Watch has the sheet, too
+    bool hides_mistakes = false;  // the sheet would show them. A lecture knows that itself
   };
 
   Controls();

@@ -108,6 +108,11 @@ lesson::Moment Lecture::here() const {
 
 bool Lecture::improvises() const { return venue_->runs() != run_ || here() != left_at_; }
 
+bool Lecture::hides_mistakes() const {
+  const story::Scene* scene = venue_->runs() == run_ ? press().in_outline() : nullptr;
+  return scene != nullptr && scene->hides_mistakes;
+}
+
 bool Lecture::owns_run() const { return venue_->runs() == run_ || venue_->runs() == healthy_run_; }
 
 Result<OpenedScene> Lecture::read(std::size_t scene) const {

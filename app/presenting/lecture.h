@@ -41,6 +41,9 @@ class Lecture {
   // True if anything has taken the run away from the script.
   bool improvises() const;
 
+  // True while the run has a mistake that the script has not revealed yet.
+  bool hides_mistakes() const;
+
   // The questions that the lecture has gone past. Their votes stay closed.
   const std::set<Place>& passed() const { return passed_; }
   void note_passed(Place question) { passed_.insert(question); }

@@ -235,7 +235,9 @@ words::Phrase rules_off_words(const sim::ClusterView& view) {
 words::Phrase changes_words(const sim::ClusterView& view) {
   words::Phrase list;
   for (const WhatIfRow& row : kWhatIfRows) {
-    if (row.mistake || view.nodes.empty()) continue;
+    // The links of a named network are as the run has chosen them.
+    if (row.mistake || view.nodes.empty() || (row.link != nullptr && !view.network_preset.empty()))
+      continue;
     const bool on = is_switched_on(view, row);
     if (row.option != nullptr ? !all_nodes_have(view, row, !(view.first_options.*row.option)) : !on)
       continue;

@@ -132,7 +132,11 @@ std::string add_verdict(step::Delivery& delivery, const VerdictSetting& setting,
     fails = ends_handling(rule);
     if (fails) break;
   }
-  if (const auto reason = deciding_reason(delivery.rules()))
+  // A reason would say which rule a hidden mistake breaks.
+  const bool is_secret = !setting.names_mistakes &&
+                         std::any_of(delivery.rules().begin(), delivery.rules().end(),
+                                     [](const SeenRule& rule) { return rule.mistake.has_value(); });
+  if (const auto reason = deciding_reason(delivery.rules()); reason && !is_secret)
     mark_what_decides(*reason, setting, fails, out);
   const std::string outcome = named(outcome_of(delivery, out.receiver.node.id, fails));
   return setting.done ? outcome : tr("On arrival, {1}", outcome);

@@ -116,7 +116,7 @@ void complete_stop(session::Session& session) {
   }
 }
 
-bool go_to_previous_stop(Venue& venue) {
+Status go_to_previous_stop(Venue& venue) {
   const ToldRun run = told_run_in(venue);
   const std::uint64_t shown = first_event_of_stop(run).value_or(run.view.position.events);
   const auto stops = [&run](const Decision& one) {
@@ -125,17 +125,13 @@ bool go_to_previous_stop(Venue& venue) {
   };
   decisions::Reader reader = decisions_of(run);
   const Decision* previous = reader.latest({shown, 0}, {.rank = decisions::Rank::kStep}, stops, 1);
-  if (previous == nullptr) return false;
-  const std::uint64_t event = previous->id.event;
-  const bool is_command = previous->command != nullptr;
-  if (venue.session() == nullptr) {
-    venue.trace()->seek(event);
-    return true;
-  }
+  const session::AtEvent event{previous != nullptr ? previous->id.event : 0};
+  if (venue.session() == nullptr) return venue.trace()->go_to(event);
+  const bool is_stop_of_node = previous != nullptr && previous->command == nullptr;
   session::Session& session = *venue.session();
-  if (!session.seek(session::AtEvent{event})) return false;
-  if (!is_command) complete_stop(session);
-  return session.position().events < shown || session.seek(session::AtEvent{event}).has_value();
+  RAFT_TRY(session.seek(event));
+  if (is_stop_of_node) complete_stop(session);
+  return session.position().events < shown ? ok() : session.seek(event);
 }
 
 NextHeadline::NextHeadline(Venue& venue)

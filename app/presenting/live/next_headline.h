@@ -19,9 +19,8 @@ inline const sim::ClusterView& view_in(Venue& venue) {
 // Lets the messages of the stop that has just been decided leave, and further nodes give the same
 // answer. None of those messages arrives meanwhile.
 void complete_stop(session::Session& session);
-// Goes to the latest stop or command before the one that is shown. Returns false, and leaves the
-// run where it is, if there is none.
-bool go_to_previous_stop(Venue& venue);
+// Goes to the latest stop or command before the one that is shown, or else to the start.
+Status go_to_previous_stop(Venue& venue);
 
 class NextHeadline {
  public:

@@ -359,7 +359,7 @@ constexpr auto kCoreRules = [] {
      kGoesOn, "§6"},
     {OF_CORE(kSwitchesMembers), kDeed, tr_later("Use the new members from now on."),
      acts(2).deciding(kTurn, members_words)
-       .writing(kMembers, kOffice).because(kMajorityOfAll).notably(if_not_only_voters).stopping(at_leader),
+       .writing(kMembers, kOffice).because(kMajorityOfAll).notably(if_not_only_voters).stopping(is_by_leader),
      kGoesOn, "§6", "",
      tr_later("In the paper a change counts once it is in the log. Here it counts once it is applied.")},
     {OF_CORE(kLeaderRemoved), kIfYes, tr_later("Was the leader removed as a voter? Then stop counting its copy."),

@@ -3,7 +3,7 @@
 
 #include <array>
 
-#include "app/simulation/decisions/decision.h"
+#include "app/simulation/decisions/follow.h"
 #include "app/simulation/decisions/reasons.h"
 #include "app/simulation/teller/deeds.h"
 #include "app/support/words/tr.h"
@@ -27,11 +27,8 @@ constexpr Effect refuses(Deed what, int precedence = 7) {
   return Effect{Outcome::kRefuses, precedence}.deciding(Rank::kRefusal, what);
 }
 
-// For Effect::stopping(). Followers only repeat what a class has seen at the leader.
+// For Effect::stopping().
 inline bool always(const Decision& /*decision*/) { return true; }
-inline bool at_leader(const Decision& decision) {
-  return decision.seen.role == raft::Role::kLeader;
-}
 
 // All that a node gives up or begins anew when its role changes.
 inline constexpr Kinds kOffice =

@@ -137,12 +137,12 @@ constexpr auto kServerRules = [] {
      tr_later("In the paper each node compacts by itself. Here the leader proposes it, as in TinyKV.")},
     {OF_SERVER(kCompacts), kDeed, tr_later("A compaction is applied, so drop the entries that it names."),
      acts(6).deciding(kTurn, DOES(deed::compacts({d.seen.number}).one))
-       .writing(kFirst).source_of(kFirst).because(kCompactionIsEntry).stopping(at_leader),
+       .writing(kFirst).source_of(kFirst).because(kCompactionIsEntry).stopping(is_by_leader),
      kGoesOn, "§7", "",
      tr_later("In the paper each node compacts by itself. Here the leader proposes it, as in TinyKV.")},
     {OF_SERVER(kDropsKeptEntries), kDeed, tr_later("No transfer needs the old entries now, so compact them."),
      acts(3).deciding(kTurn, DOES(deed::compacts({d.seen.number}).one))
-       .reading(kApplied).writing(kFirst).because(kCompactionIsEntry).stopping(at_leader)},
+       .reading(kApplied).writing(kFirst).because(kCompactionIsEntry).stopping(is_by_leader)},
     {OF_SERVER(kDeletesRows), kDeed, tr_later("Delete some rows of compacted entries."), acts(1)},
     {OF_SERVER(kDropsChunks), kDeed, tr_later("Delete the chunks of a snapshot that it does not need."), acts(1)},
     {OF_SERVER(kMakesSnapshot), kDeed, tr_later("No snapshot is ready, so make one, and send it later."),

@@ -5,8 +5,9 @@
 #include <algorithm>
 #include <map>
 #include <regex>
+#include <utility>
 
-#include "app/presenting/live/next_headline.h"
+#include "app/explaining/explain/surprises.h"
 #include "app/simulation/session/run_scenario.h"
 #include "tests/claims/live/lecturer.h"
 #include "tests/claims/record.h"
@@ -114,6 +115,7 @@ class Hall : public Lecturer {
       if (!pattern_->holds({sight.content, view, *sight.content.node(id), number_}))
         refute("is false");
     }
+    if (subjects_.empty() && !is_situation(headline)) check_age(headline, refute);
     // An answer is told only while it can be seen, or while it is decided and stored.
     const bool tells_refusal = headline.find(" refuse") != std::string::npos && !subjects_.empty();
     if (tells_refusal && std::ranges::none_of(view.messages, is_refusing_reply) &&
@@ -128,8 +130,40 @@ class Hall : public Lecturer {
   }
 
  private:
+  // tests/claims/headlines checks the situations against the run.
+  bool is_situation(const std::string& headline) {
+    const sim::ClusterView& view = run().view();
+    const auto says_it = [&](const explain::Headline& one) {
+      return one.first.capitalised().text() == headline;
+    };
+    for (int topic = static_cast<int>(explain::HeadlineTopic::kCalm); topic >= 0; --topic) {
+      if (says_it(explain::headline_about(view, static_cast<explain::HeadlineTopic>(topic))))
+        return true;
+    }
+    const auto is_about = [&](std::uint64_t id) {
+      return says_it(explain::headline_about(view, explain::HeadlineTopic::kRequest, id));
+    };
+    return std::ranges::any_of(view.open_requests, is_about) ||
+           says_it(explain::probe_in_vain(view)) ||
+           says_it(explain::recent_surprise(run().facts(), view));
+  }
+
+  // Any other headline tells a past event, such as a command, and tests/claims/for_class checks its
+  // words. No node may have won, or refused a vote or an append, since it has appeared.
+  template <class Refute>
+  void check_age(const std::string& headline, const Refute& refute) {
+    const Event now = run().position().events;
+    if (std::exchange(past_event_, headline) != headline || sight.words.alarmed) past_since_ = now;
+    for (auto fact = run().facts().rbegin();
+         fact != run().facts().rend() && fact->event > past_since_; ++fact) {
+      const bool wins = fact->kind == FactKind::kRole && fact->role == raft::Role::kLeader;
+      if (wins || is_refusal(*fact)) refute("lingers");
+    }
+  }
+
   void match(const std::string& headline) {
     matched_ = headline;
+    past_event_.clear();
     subjects_.clear();
     for (const Pattern& one : patterns()) {
       std::smatch parts;
@@ -186,7 +220,8 @@ class Hall : public Lecturer {
   }
 
   static inline const std::regex kDigits{"[0-9]+"};
-  std::string matched_;
+  std::string matched_, past_event_;
+  Event past_since_ = 0;
   const Pattern* pattern_ = nullptr;
   std::vector<raft::NodeId> subjects_;
   std::uint64_t number_ = 0;
@@ -306,8 +341,7 @@ TEST_F(DecidingMoment, NextStopsAtFourRefusedVotesWithTheirReasonAndStepBackRetu
               testing::AllOf(HasSubstr("Our log is longer"), testing::Not(HasSubstr("applied"))));
   const presenting::Sight refused = sight;
   EXPECT_THAT(next_stops(1), ElementsAre("n5 can no longer win, and follows again"));
-  ASSERT_TRUE(presenting::go_to_previous_stop(venue));
-  frame(0);
+  ASSERT_TRUE(press("step-back"));
   EXPECT_EQ(sight.words, refused.words);
   EXPECT_EQ(sight.content.reasons, refused.content.reasons);
   EXPECT_EQ(in_flight(MessageKind::kNo), 4U);
@@ -354,6 +388,26 @@ TEST_F(DecidingMoment, TheHeartbeatThatDeposesALeaderHasItsWord) {
   ASSERT_TRUE(wait(6, flies_to_n1) && press("play"));
   EXPECT_THAT(next_stops(1), ElementsAre("n1 steps down"));
   EXPECT_EQ(sight.content.reasons.at(0).text(), "My term is over: term 1 < term 2");
+}
+
+TEST_F(DecidingMoment, InALectureNextRetracesWhatStepBackHasTakenBack) {
+  open_playlist("lecture");
+  ASSERT_TRUE(press("healthy") && press("write"));
+  const std::vector<std::string> stops = next_stops(3);
+  const std::size_t branches = run().branches();
+  ASSERT_TRUE(press("step-back") && press("step-back"));
+  EXPECT_EQ(sight.words.headline, stops[0]);
+  EXPECT_THAT(next_stops(2), ElementsAre(stops[1], stops[2]));
+  EXPECT_EQ(run().branches(), branches);
+}
+
+TEST_F(DecidingMoment, TheSheetWaitsUntilAHiddenMistakeIsRevealed) {
+  open(kCandidateIsBehind);
+  presenting::Controls::Context hiding = context();
+  hiding.hides_mistakes = true;
+  EXPECT_FALSE(controls.press(hiding, "what-if"));
+  ASSERT_TRUE(press("what-if"));
+  EXPECT_TRUE(controls.sheet(hiding).rows.empty());
 }
 
 TEST_F(DecidingMoment, ASlideShowsItsWordsOnlyAfterItsRunUp) {

@@ -41,9 +41,10 @@ class ClassQuestion : public testing::Test, protected Lecturer {
     ASSERT_TRUE(press("healthy"));
   }
   void TearDown() override {
-    EXPECT_LE(clicks, 8);
+    EXPECT_LE(clicks, most_clicks);
     if (HasFailure()) std::cout << transcript;
   }
+  int most_clicks = 8;
   std::string wall() {
     const flaws::Drawn picture =
         flaws::drawn(flaws::slide_frames().front(),
@@ -86,13 +87,13 @@ TEST_F(ClassQuestion, AndIfALinkWorksOnlyOneWay) {
 }
 
 TEST_F(ClassQuestion, AFollowerIsDownDuringACompaction) {
+  most_clicks = 9;  // the node's menu closes after the crash, and is opened again
   click({3});
   ASSERT_TRUE(press("crash") && press("write") && press("play") && client_is_done_within(5));
   ASSERT_TRUE(press("compact"));
   EXPECT_THAT(words(), HasSubstr("proposes to compact"));
   ASSERT_TRUE(wait(5, [this] { return sight.content.nodes[0].log->compacted == 4; }));
   click({3});
-  --clicks;  // the menu has closed after the crash, so this question takes one more click
   ASSERT_TRUE(press("crash"));
   EXPECT_TRUE(reads_within(2, "so it needs a snapshot"));
   wall();

@@ -205,6 +205,11 @@ void Playback::pass(double seconds) {
   if (due.millis > 0) advance(due);
 }
 
+bool Playback::hides_mistakes() const {
+  return (own_run_.lesson != nullptr && own_run_.lesson->hides_mistakes()) ||
+         (own_run_.puzzle != nullptr && own_run_.puzzle->hides_mistakes());
+}
+
 bool Playback::plays_freely() const {
   const LessonRun* lesson = own_run_.lesson.get();
   return !trace_ && own_run_.puzzle == nullptr &&

@@ -56,6 +56,8 @@ class Playback {
   Run& run() { return trace_ ? *trace_ : own_run_; }
   // Returns the session's run, even while a trace is shown.
   SessionRun& own_run() { return own_run_; }
+  // True while a lesson or a puzzle has not revealed its mistakes.
+  bool hides_mistakes() const;
   Readings& readings() { return readings_; }
   RunScript& script() { return script_; }
   // The record of the shown run, and the run's position in it.

@@ -215,8 +215,12 @@ Status Document::remove_question(std::size_t step, std::size_t question) {
   }
   if (removed == nullptr) return Error{Code::kNotFound, tr("The step has no such question.")};
   const auto is_question = [](const Piece* piece) { return piece->info == "predict"; };
-  const auto place = std::find(pieces.begin(), pieces.end(), removed), next = place + 1;
+  const auto place = std::find(pieces.begin(), pieces.end(), removed);
+  auto next = place + 1;
   std::vector<Change> changes = {source_.removal(*removed)};
+  // The notes of its two slides go with it.
+  for (; next != pieces.end() && (*next)->info.starts_with("raft notes "); ++next)
+    changes.push_back(source_.removal(**next));
   // An earlier cover passes on to the next question, if there is one.
   const bool is_last = std::none_of(next, pieces.end(), is_question);
   for (auto before = std::make_reverse_iterator(place);

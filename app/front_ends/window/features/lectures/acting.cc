@@ -35,7 +35,8 @@ presenting::Controls::Context Acting::context(const Act& act) {
           state_.playing,
           act,
           {playback_.run().covers()},
-          &state_.own<presenting::WhatIf>()};
+          &state_.own<presenting::WhatIf>(),
+          playback_.hides_mistakes()};
 }
 
 Overlay& Acting::overlay(Screen screen) {

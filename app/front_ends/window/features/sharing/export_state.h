@@ -21,14 +21,15 @@ struct ExportState {
   std::string overwrite;  // an existing file that the user was warned about
   bool running = false;
   std::uint64_t permille = 0;
-  bool copied = false;       // the picture has gone to the clipboard
-  std::string written;       // path of the finished export; empty until then
-  bool power_point = false;  // slides become a PowerPoint deck, and not a PDF
-  bool handout = false;      // slides have each question only once
-  bool dark = false;         // for all that follows the story
-  std::string course;        // the playlist or lesson whose slides can be written; may be empty
-  bool whole_course = true;  // the slides are those of `course`, and not of the run
-  bool only_course = false;  // the dialog offers nothing else
+  bool copied = false;          // the picture has gone to the clipboard
+  std::string written;          // path of the finished export; empty until then
+  bool power_point = false;     // slides become a PowerPoint deck, and not a PDF
+  bool handout = false;         // slides have each question only once
+  bool dark = false;            // for all that follows the story
+  std::string course;           // the playlist or lesson whose slides can be written; may be empty
+  bool whole_course = true;     // the slides are those of `course`, and not of the run
+  bool hides_mistakes = false;  // see Playback::hides_mistakes()
+  bool only_course = false;     // the dialog offers nothing else
   std::string ending() const {
     if (!lesson && power_point && format == exporter::Format::kSlides) return ".pptx";
     return lesson ? ".md" : "." + std::string(exporter::format_ending(format));

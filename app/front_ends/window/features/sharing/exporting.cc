@@ -369,6 +369,7 @@ Result<exporter::Options> Exporting::options() {
   options.format = state.format;
   options.handout = !state.lesson && state.format == exporter::Format::kSlides && state.handout;
   options.view = view();
+  options.hides_mistakes = state.hides_mistakes;
   // Only the page of a story can show the class picture.
   if (state.format == exporter::Format::kHtml && !follows_story() &&
       options.view == exporter::View::kClass)
@@ -452,6 +453,7 @@ Status Exporting::begin_short_film() {
   options.format = state.format;
   options.view = exporter::View::kRingAndLogs;
   options.theme = state_.theme;
+  options.hides_mistakes = state.hides_mistakes;
   return start(session_, exporter::short_film(session_, options), state.path);
 }
 

@@ -8,6 +8,7 @@
 #include "app/front_ends/window/features/sharing/export_state.h"
 #include "app/front_ends/window/features/sharing/exporting.h"
 #include "app/front_ends/window/features/story/storytelling.h"
+#include "app/front_ends/window/state/playback.h"
 
 namespace ui {
 
@@ -21,7 +22,9 @@ class SharingFeature final : public Feature {
   }
 
   void work(Phase phase, double seconds) override {
-    if (phase == Phase::kAfterTime) exporting_.follow(seconds);
+    if (phase != Phase::kAfterTime) return;
+    app_.state().own<ExportState>().hides_mistakes = app_.playback().hides_mistakes();
+    exporting_.follow(seconds);
   }
 
   bool moving() override { return exporting_.plays() || exporting_.busy(); }

@@ -157,6 +157,15 @@ Result<std::string> LectureFile::make_holding_folder() {
   return held_.emplace_back(made);
 }
 
+bool LectureFile::holds(const std::string& path) const {
+  const auto has_it = [&path](const std::string& one) {
+    return path.starts_with(os::normal(one) + "/");
+  };
+  return std::any_of(held_.begin(), held_.end(), has_it) ||
+         std::any_of(scratch_.begin(), scratch_.end(),
+                     [&has_it](const auto& one) { return has_it(one.path()); });
+}
+
 Result<std::string> LectureFile::write_rehearsal() {
   if (rehearsals_.empty()) {
     RAFT_TRY_ASSIGN(rehearsals_, make_scratch_folder());

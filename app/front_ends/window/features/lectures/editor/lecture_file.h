@@ -42,6 +42,8 @@ class LectureFile final : public TextWork {
 
   // Returns a new folder for a file that has no other home until Save. It survives a crash.
   Result<std::string> make_holding_folder();
+  // True if the file lies in such a folder, which goes with this lecture.
+  bool holds(const std::string& path) const;
   // Writes the lecture as it is now into a temporary folder, and returns the playlist's path.
   Result<std::string> write_rehearsal();
   // The name of its file, or the name that Save will propose.

@@ -87,8 +87,9 @@ Status LectureEditor::take_edited_slides() {
   RAFT_TRY(commit(std::move(next)));
   view.step = parts_.story.step();
   view.tab = LectureView::Tab::kSteps;
-  // The lecture has these words now, so Story need not ask about them.
-  return told.is_unsaved() ? parts_.story.open(edited) : ok();
+  // The lecture has these words now, so Story need not ask about them. Later words must not be
+  // saved into a folder that goes with the lecture.
+  return file_.holds(edited) ? told.restore(told.text(), edited, false) : ok();
 }
 
 }  // namespace ui
