@@ -56,7 +56,7 @@ void follow_headline(PanelContext& c) {
   UiState& state = c.state;
   presenting::Headliner::Now now{
       .run = {c.view, c.run.facts(), c.run.milestones(), c.run.session(), c.run.secrets()}};
-  now.run.record.trace = c.run.trace();
+  now.run.record = c.stage.record();
   // After a quiet tick, the situation says more.
   if (const step::TickAccount* tick = c.part<StepInWatch>().tick_on_stage();
       tick && tick->mattering > 0) {
