@@ -420,6 +420,11 @@ void Controls::show(const Context& context, const Stage& stage, Sight& sight) {
   state.notice_turn(context);
   if (state.wants_columns) sight.left_deck = nullptr;
   state.keeps_layout = sight.left_deck != nullptr;
+  // The sheet lies where the reasons would stand.
+  if (has_sheet() && !sight.content.reasons.empty()) {
+    const picture::Reason reason = std::exchange(sight.content.reasons, {}).front();
+    sight.words.text = {{{tr("“{1}”", reason.text())}}};
+  }
   if (!state.close_up && state.why_none.empty()) return;
   const std::vector<std::string> names = wall_names_in(context);
   if (state.close_up) {

@@ -317,6 +317,9 @@ bool Headliner::is_up_to_date(const Now& now) {
 
 void Headliner::follow(const Now& now) {
   const sim::Position at = now.run.view.position;
+  // "What if…" plays the same moment again on a branch, and all of that is news.
+  const std::size_t branch = now.run.session != nullptr ? now.run.session->active_branch() : 0;
+  if (std::exchange(branch_, branch) != branch) stands_at_ = stood_at_ = std::nullopt;
   if (!now.runs() && stands_at_ != at) stood_at_ = std::exchange(stands_at_, at);
   if (failure_leads(now)) {
     shown_ = now.failure.headline;
@@ -340,7 +343,9 @@ void Headliner::follow(const Now& now) {
     next = {note, adds_nothing ? next.next : std::vector{next.first}};
   } else if (!now.event.what.empty() &&
              (now.has_stepped || (next.first.empty() && !now.run.only_events))) {
-    const bool is_surprise = !next.first.empty() && next.first == surprise_.first;
+    // A probe in flight has nothing to do with this event.
+    const bool is_surprise = !next.first.empty() && next.first == surprise_.first &&
+                             next.first != explain::probe_in_vain(now.run.view).first;
     next = event_as_headline(now.event);
     if (is_surprise) next.next.push_back(surprise_.first);
   } else if (now.run.session == nullptr && !now.event.what.empty() && news_.told.event == 0) {

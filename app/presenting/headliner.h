@@ -75,6 +75,7 @@ class Headliner {
   double failure_age_ = 0;
   sim::Position before_;    // the position at the last call
   std::uint64_t work_ = 0;  // Session::work() at the last call
+  std::size_t branch_ = 0;  // the active one at the last call
 };
 
 // Adds the full stop to a clause of the second line, in the current language.

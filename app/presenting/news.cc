@@ -140,6 +140,8 @@ std::optional<words::Deed> shared_deed(const Decision& decision, const ToldRun& 
     return decision.effect().reason(decision.seen, false).deed;
   const sim::Fact* fact = analysis::find_fact(run.facts, decision.fact);
   if (fact == nullptr) return std::nullopt;
+  if (fact->kind == FactKind::kRole && fact->role == raft::Role::kCandidate)
+    return words::deed::asks_for_votes(false, fact->term);
   if (fact->kind == FactKind::kRestart) return words::deed::restarts();
   if (fact->kind == FactKind::kCrash) return words::deed::crashes();
   return std::nullopt;

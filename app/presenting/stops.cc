@@ -91,7 +91,10 @@ std::vector<Decision> shown_stop(const ToldRun& run, sim::Instant since, double 
   const Decision newest = *found;
   std::erase_if(stops, [&](const Decision& one) {
     const bool belongs = one.at == newest.at || answer_the_same(one, newest);
-    return !belongs && !(one.rank() == Rank::kRefusal && is_in_flight(one, run));
+    // Rivals in one election are seen together.
+    const bool stays = one.rank() == Rank::kRefusal ||
+                       (one.rule == newest.rule && one.write_of(ValueKind::kRole) != nullptr);
+    return !belongs && !(stays && is_in_flight(one, run));
   });
   return stops;
 }

@@ -20,8 +20,9 @@ bool is_stop(const decisions::Decision& decision, const sim::ClusterView& view,
              double ticks_per_second = 0);
 
 // Returns the decisions of the newest stop that the picture still shows, oldest first: those of one
-// instant, or the answers to one request, and any refusal that is still in flight. An answer is
-// shown until it arrives. Any other decision is shown from `since` on, or while its messages fly.
+// instant, or the answers to one request, and any refusal or rival candidate whose messages still
+// fly. An answer is shown until it arrives. Any other decision is shown from `since` on, or while
+// its messages fly.
 std::vector<decisions::Decision> shown_stop(const ToldRun& run, sim::Instant since,
                                             double ticks_per_second = 0);
 

@@ -123,6 +123,16 @@ TEST(Way, ItsStepsAreTrueInSwarmRuns) {
   EXPECT_GT(commits, 0U);
 }
 
+TEST(Way, ShowsTheSecondAppendAfterACrash) {
+  session::RunOutcome run = session::run_scenario_text(
+      "nodes 2\nnetwork perfect\nset sync-latency 1\ncampaign n1\nuntil leader n1 and converged\n"
+      "put x 1 via n1\nuntil last n2 = 2\ncrash n2 lose=unsynced\nrestart n2\nuntil converged\n",
+      "test", {});
+  ASSERT_TRUE(run.session) << run.message;
+  const std::string way = checked_way(*run.session, {Thread::Kind::kEntry, 2, {1}});
+  EXPECT_NE(way.find("n2 appends"), way.rfind("n2 appends")) << way;
+}
+
 TEST(Way, OfALostWriteEndsWithItsRemoval) {
   session::RunOutcome run = session::run_scenario_text(
       "nodes 3\nnetwork perfect\ncampaign n1\nuntil leader n1 and converged\npartition {n1}\n"

@@ -6,6 +6,12 @@
 namespace pages {
 namespace {
 
+bool says_within(Reader& reader, int seconds, const std::string& words) {
+  for (int halves = 0; halves < 2 * seconds && !reader.shows("words", words); ++halves)
+    reader.wait(0.5);
+  return reader.shows("words", words);
+}
+
 TEST(FreePlay, BeginsWithALeaderAndHasTheNextOneAfterASkip) {
   Reader reader;
   EXPECT_TRUE(reader.is("first"));
@@ -21,10 +27,9 @@ TEST(FreePlay, BeginsWithALeaderAndHasTheNextOneAfterASkip) {
   reader.wait(2);
   EXPECT_TRUE(reader.shows("note", "Fast forward"));
   EXPECT_TRUE(reader.shows("words", "times out in"));
-  reader.wait(4);
-  EXPECT_TRUE(reader.shows("words", "leads term 2"));
-  reader.wait(6);
-  EXPECT_TRUE(reader.shows("words", "leads, and n2 is down"));
+  for (const char* words : {"asks for votes in term 2", "their votes", "leads term 2",
+                            "commits entr", "leads, and n2 is down"})
+    EXPECT_TRUE(says_within(reader, 5, words)) << words;
 }
 
 TEST(FreePlay, ANodesSheetOpensItsCloseUpWhichStopsTime) {
@@ -49,8 +54,7 @@ TEST(FreePlay, WithReducedMotionANewRunWaitsForTheUser) {
   EXPECT_EQ(reader.view().position, start);
   EXPECT_FALSE(reader.frame.moving);
   reader.act("run crash n2");
-  reader.wait(17);
-  EXPECT_TRUE(reader.shows("words", "leads, and n2 is down"));
+  EXPECT_TRUE(says_within(reader, 25, "leads, and n2 is down"));
 }
 
 TEST(FreePlay, AWriteToACrashedLeaderSaysWhyItWaitsAndTheWaitIsSkipped) {
@@ -61,7 +65,7 @@ TEST(FreePlay, AWriteToACrashedLeaderSaysWhyItWaitsAndTheWaitIsSkipped) {
   EXPECT_TRUE(reader.shows("words", "The write x=2 waits: c1 asked n2, which is down"));
   EXPECT_TRUE(reader.shows("note", "Skip idle time"));
   reader.act("skip");
-  reader.wait(8);
+  EXPECT_TRUE(says_within(reader, 13, "A client hears"));
   EXPECT_EQ(reader.view().requests.back().outcome, sim::Outcome::kOk);
   EXPECT_TRUE(reader.shows("note", ": x=2"));
   EXPECT_EQ(reader.drawn("c1 heard “done”"), 1U);

@@ -69,8 +69,13 @@ Target message_target(std::uint64_t id) {
   return target;
 }
 
+// An append has its word only while its receiver lacks the entries.
+struct AwaitedAppend : Sample {
+  AwaitedAppend() { view.nodes[2].last = view.nodes[2].durable = {18}; }
+};
+
 TEST(Ring, ColoursNodesByTheTermTheyBelieveIn) {
-  Sample sample;
+  AwaitedAppend sample;
   sample.view.nodes[4].term = {2};
   const Drawn drawn(sample.view);
   EXPECT_EQ(drawn.circles(dark_theme().term({4})), 4u);
@@ -146,7 +151,7 @@ TEST(Ring, LostMessageBreaksHalfWay) {
 }
 
 TEST(Ring, OfManyMessagesInOneDirectionOnlyTheNearestHasAWord) {
-  Sample sample;
+  AwaitedAppend sample;
   const sim::MessageView one = sample.view.messages[0];
   for (std::uint64_t i = 1; i < 60; ++i) {
     sim::MessageView more = one;
@@ -311,9 +316,11 @@ TEST(Ring, TheMarkOfALossFadesAndIsGoneAfterOneAndAHalfSeconds) {
 }
 
 TEST(Ring, AQuickFlightIsADotUntilTimeStops) {
-  const Sample sample;
-  EXPECT_TRUE(Drawn(sample.view, {.box = kStage, .ticks_per_second = 1.9}).says("entries 19–20"));
-  const Drawn quick(sample.view, {.box = kStage, .ticks_per_second = 2.1});
+  const Sample served;
+  EXPECT_FALSE(Drawn(served.view).says("entries 19–20")) << "its receiver has them already";
+  const AwaitedAppend sample;
+  EXPECT_TRUE(Drawn(sample.view, {.box = kStage, .ticks_per_second = 3.9}).says("entries 19–20"));
+  const Drawn quick(sample.view, {.box = kStage, .ticks_per_second = 4.1});
   EXPECT_FALSE(quick.says("entries"));
   EXPECT_TRUE(quick.place_of(message_target(7)));
   EXPECT_TRUE(Drawn(sample.view).says("entries 19–20"));

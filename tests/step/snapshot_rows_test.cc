@@ -117,9 +117,10 @@ TEST(SnapshotRows, EachWayToAnIndexHasItsReason) {
   EXPECT_EQ(reasons_in(led + writes + "compact n1 to 1\ncompact n1\n"),
             "The command names entry 1.\n"
             "The command names no entry, so all before applied 3 go: up to 2.\n");
-  EXPECT_TRUE(reasons_in(led + writes + "set log-gc-bytes 1\ntick 1\n")
-                  .starts_with("3 applied entries have reached log-gc-bytes. A leader keeps its "
-                               "last applied entry, 3. So it compacts up to 2.\n"));
+  EXPECT_TRUE(
+      reasons_in(led + writes + "set log-gc-bytes 1\ntick 1\n")
+          .starts_with("3 applied entries have reached log-gc-bytes. The proposal spares 3, "
+                       "the leader's last applied entry. So it compacts up to 2.\n"));
   EXPECT_TRUE(reasons_in(led + writes + "crash n3\n" + "put c 3\nput d 4\nuntil commit n1 = 5\n" +
                          "set log-gc-count 5\ntick 1\n")
                   .starts_with("5 applied entries have reached log-gc-count 5. n3's match is 3, so "

@@ -155,6 +155,16 @@ TEST(OwnQuestion, RemovingTheLastQuestionLeavesNoCoverBehind) {
   EXPECT_TRUE(story.problems().empty()) << story.problems().front().text;
 }
 
+TEST(OwnQuestion, ARemovedQuestionTakesItsNotesWithIt) {
+  const Document plain = lesson_six();
+  std::string text = plain.text();
+  text.insert(text.find("```\n", text.rfind("```predict") + 3) + 4,
+              "\n```raft notes answer\nWait.\n```\n");
+  Document story(text, plain.file());
+  ASSERT_TRUE(story.remove_question(4, 0));
+  EXPECT_FALSE(story.text().contains("raft notes answer"));
+}
+
 TEST(OwnQuestion, AValueWithABarStaysInItsCondition) {
   Document story = drafted(run_of("campaign n1\ntick 8\nput x \"a | b\"\ntick 8\n"));
   OwnQuestion question = opened_question(story, story.steps() - 1);

@@ -46,7 +46,8 @@ TEST(StageHeadline, AWriteAfterACrashShowsItsWaitWhichIsSkippedUnlessThatIsOff) 
   ASSERT_TRUE(h.click("menu:Session") && h.click("session.go_to"));
   h.frame(2);
   ASSERT_TRUE(h.click("session.skip_idle"));
-  EXPECT_TRUE(within_seconds(h, 8, is_answered));
+  // The retry, the append and the commit are each given time to be read.
+  EXPECT_TRUE(within_seconds(h, 8 + 5, is_answered));
 }
 
 TEST(StageHeadline, AFailedLineLeadsAndThenStaysInTheHeader) {
@@ -141,7 +142,8 @@ TEST(StageHeadline, EachClickOnTheBarShowsItsConsequenceOrWhatItWaitsFor) {
                                    "quick.heal"};
   using enum explain::HeadlineTopic;
   std::set<std::string> clicked;
-  for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+  for (std::uint64_t seed = 1; seed <= 10 || (seed <= 30 && clicked.size() < kButtons.size());
+       ++seed) {
     Harness h(with_leader(seed), 1280, 720);
     ASSERT_TRUE(h.session().act(sim::SetOption{{}, "apply-latency", "0.5"}));
     // Quick clicks seldom leave a node alone for long enough to get ahead in its term.

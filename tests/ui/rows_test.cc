@@ -165,7 +165,8 @@ TEST(Rows, AReplacedEntryLiesClearOfTheNewOne) {
   for (const scene::Shape& shape : rows.list.shapes()) {
     if (shape.paint.stroke != rows.t.term_line({1}) || shape.box.x < column.x) continue;
     ++outlines;
-    EXPECT_GT(shape.box.y, rows.row(1).y + rows.layout.cell_h);
+    EXPECT_GE(shape.box.x, column.x + column.w);
+    EXPECT_GE(shape.box.y, rows.row(1).y);
     EXPECT_LT(shape.box.bottom(), rows.row(2).y);
   }
   EXPECT_EQ(outlines, 1);

@@ -80,7 +80,9 @@ class PairWalker {
     const Shown before = shown();
     if (before.has(way.show)) return;  // as the notes are in a lecture
     // A lecture has a list of its own, which detour_test.cc tries.
-    if (way.show == Show::kLessonList && offers_detours(h_.app())) return;
+    // Beside the class picture, its key offers detours or lectures.
+    if (way.show == Show::kLessonList && (offers_detours(h_.app()) || shown().has(Show::kDemo)))
+      return;
     const Belongings had = belongings();
     story_may_go_ = false;
     const std::string refusal = go(way);

@@ -160,8 +160,9 @@ TEST(Welcome, AClickOnTheLeaderCrashesItAndTheNextLeadsAfterASkip) {
   h.frame(2);
   EXPECT_EQ(h.view().node(first)->state, sim::NodeState::kDown);
   EXPECT_TRUE(h.has("menu:File"));
-  EXPECT_TRUE(h.frames_until(60 * 6, [&] { return h.state().skipping; }));
-  EXPECT_TRUE(h.frames_until(60 * 6, [&] { return h.view().leader.value != 0; }));
+  // Each stop on the way is given up to three seconds to be read.
+  EXPECT_TRUE(h.frames_until(60 * (6 + 3), [&] { return h.state().skipping; }));
+  EXPECT_TRUE(h.frames_until(60 * (6 + 6), [&] { return h.view().leader.value != 0; }));
   h.frame(2);
   EXPECT_FALSE(h.state().skipping);
   EXPECT_FALSE(h.app().files().unsaved());

@@ -72,7 +72,7 @@ picture::Frame frame_for_question(const scene::Box& box, const picture::Picture&
   picture::Frame best = picture::inset_frame(box);
   std::size_t most = parts_in(best, shown);
   // In the picture's units. The wall is 1280 wide.
-  for (const float width : {680.0F, 760.0F, 840.0F, 920.0F, 1000.0F, 1100.0F, 1200.0F}) {
+  for (const float width : {680.0F, 760.0F, 840.0F, 920.0F, 1000.0F, 1100.0F, 1200.0F, 1300.0F}) {
     // In a tight ring, a note lies between two nodes, and could belong to either.
     if (shown.needs.form == Form::kRing && width < 900) continue;
     const picture::Frame wider{.box = box, .scale = box.w / width, .margin = best.margin};

@@ -92,8 +92,12 @@ Phrase row_note(const sim::ClusterView& view, const sim::NodeView& node,
     return named_or_counted(view, node.last.value - first + 1, node.log->entry({first}));
   };
   const sim::NodeView* leader = view.node(view.leader);
+  // With a rule switched off, this log may yet win against the committed one.
+  const auto errs = [](const sim::NodeView& one) { return !one.mistakes.empty(); };
   if (const std::uint64_t first = first_under(analysis::Threat::kDoomed, node, leader); first != 0)
-    return phrase("will lose {1}", entries_from(first));
+    return std::any_of(view.nodes.begin(), view.nodes.end(), errs)
+               ? Phrase()
+               : phrase("will lose {1}", entries_from(first));
   if (const std::uint64_t first = first_under(analysis::Threat::kRival, node, leader); first != 0)
     return phrase("may lose {1}", entries_from(first));
   if (scene::cell_view(node, node.last.value, leader).state == scene::CellState::kUnsynced) {

@@ -300,7 +300,8 @@ class Composer {
                       at_side_,
                       picture_.glide,
                       has_client_strip(picture_, frame_),
-                      slide ? &*slide : nullptr};
+                      slide ? &*slide : nullptr,
+                      picture_.words.beside_sheet};
     if (content.exhibit) return draw_exhibit(stage);
     if (counts_stand()) draw_standing_counts();
     (is_ring() ? draw_ring : draw_rows)(stage);

@@ -118,9 +118,13 @@ void draw_bracket(const Stage& stage, const Grid& grid, const Bracket& bracket, 
   float end = grid.table.logs;
   for (std::size_t i = bracket.first; i <= bracket.last; ++i)
     end = std::max(end, end_of_cells(stage, grid, grid.rows[i]));
-  const float x = end + kBeforeBracket + kBracket, left = x + kAfterBracket;
+  // A log that ends inside a fold has a label there.
+  Box place{end + kBeforeBracket, top - 2, 2 * kBracket, bottom - top + 4};
+  while (place.right() < room.right() && !brush.is_free(place)) place.x += kBracket;
+  const float x = place.x + kBracket, left = x + kAfterBracket;
   if (!write_reason(brush, *bracket.reason, {left, room.y, room.right() - left, room.h}, middle))
     return;
+  brush.take({.box = place});
   const Edge edge{bracket.reason->refuses ? brush.colours().danger : brush.colours().ink, 3};
   brush.line({{x, top}, {x, bottom}}, edge);
   brush.line({{x, middle}, {x + kBracket, middle}}, edge);

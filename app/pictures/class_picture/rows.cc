@@ -300,7 +300,7 @@ void draw_rows(const Stage& stage) {
     for (const Row& row : grid.rows) draw_node(stage.brush, *row.node, row.look);
     return;
   }
-  if (!stage.content.reasons.empty()) {
+  if (!stage.content.reasons.empty() || stage.beside_sheet) {
     grid.table.fields.clear();
     grid.table.store = grid.table.right;
   }
@@ -330,7 +330,7 @@ void draw_rows(const Stage& stage) {
   for (std::size_t i = 0; grid.caption > 0 && i < stage.content.islands.size(); ++i)
     draw_caption(stage, grid, i);
   draw_reasons(stage, grid);
-  draw_notes(stage, grid);
+  if (!stage.beside_sheet) draw_notes(stage, grid);
   if (grid.aside == 0 && (grid.short_lane || stage.live || !stage.content.planned.empty()))
     draw_sizes_after_logs(stage, grid);
   std::vector<Lane> lanes = lanes_of(stage, grid);

@@ -18,6 +18,7 @@ struct Stage {
   Glide* glide = nullptr;        // null: a still picture
   bool live = false;             // it shows free play, whose rows have client_strip()
   const Stage* slide = nullptr;  // free play has left this slide, and the rows keep their places
+  bool beside_sheet = false;     // the sheet "What if…" lies over its right side
 
   bool is_free_play() const { return live || needs.form == Form::kFreePlay; }
 };

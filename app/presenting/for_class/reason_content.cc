@@ -1,6 +1,8 @@
 #include "app/presenting/for_class/reason_content.h"
 
 #include <algorithm>
+#include <map>
+#include <utility>
 
 #include "app/simulation/decisions/decision.h"
 #include "app/support/words/tr.h"
@@ -13,7 +15,8 @@ using decisions::Decision;
 
 void mark_entry(raft::NodeId node, raft::Index index, picture::Content& content) {
   const picture::Highlight cell{index.value, index.value, node};
-  if (index.value != 0 &&
+  const picture::Node* shown = content.node(node);
+  if (shown != nullptr && shown->log && index.value > shown->log->compacted &&
       std::count(content.highlights.begin(), content.highlights.end(), cell) == 0)
     content.highlights.push_back(cell);
 }
@@ -52,27 +55,26 @@ picture::Reason shown_reason(const decisions::Reason& reason,
 void add_reasons(const News& news, const std::vector<std::string>& names,
                  picture::Content& content) {
   if (!news.stop) return;
-  const auto is_told = [&news](const Decision& one) { return one.id.event == news.told.event; };
-  const auto told = std::find_if(news.stop->rbegin(), news.stop->rend(), is_told);
-  // Each node has one reason: its last refusal, or else one like that of the headline.
-  std::vector<const Decision*> chosen;
+  const auto told =
+      std::find_if(news.stop->rbegin(), news.stop->rend(), [&news](const Decision& one) {
+        return one.id.event == news.told.event && one.fact == news.fact;
+      });
+  // Each node gives one reason: a refusal, or else the one that is most like the headline's.
+  const auto fit_of = [&told](const Decision& one) {
+    if (one.effect().reason == nullptr || one.effect().reason(one.seen, false).words.empty())
+      return 0;
+    if (one.rank() == decisions::Rank::kRefusal) return 3;
+    return static_cast<int>(one.letter.type == told->letter.type) +
+           static_cast<int>(one.rule == told->rule);
+  };
+  std::map<raft::NodeId, const Decision*> chosen;
   for (const Decision& one : *news.stop) {
-    const auto refuses = [](const Decision& any) {
-      return any.rank() == decisions::Rank::kRefusal;
-    };
-    if (one.effect().reason == nullptr || (!refuses(one) && one.letter.type != told->letter.type) ||
-        one.effect().reason(one.seen, false).words.empty())
-      continue;
-    const auto own = std::find_if(chosen.begin(), chosen.end(),
-                                  [&one](const Decision* other) { return other->who == one.who; });
-    if (own == chosen.end()) {
-      chosen.push_back(&one);
-    } else if (refuses(one) || (*own)->rank() <= one.rank()) {
-      *own = &one;
-    }
+    if (fit_of(one) == 0) continue;
+    const Decision*& own = chosen.try_emplace(one.who.node, &one).first->second;
+    if (fit_of(one) >= fit_of(*own)) own = &one;
   }
   std::vector<picture::Reason> alone;  // each of the content's reasons, as one node would give it
-  for (const Decision* one : chosen) {
+  for (const auto& [node, one] : chosen) {
     const decisions::Reason reason = one->effect().reason(one->seen, false);
     const picture::Reason shown = shown_reason(reason, names);
     const auto place =
@@ -85,9 +87,9 @@ void add_reasons(const News& news, const std::vector<std::string>& names,
       content.reasons[place] = shown_reason(one->effect().reason(one->seen, true), names);
       content.reasons[place].nodes = std::move(nodes);
     }
-    content.reasons[place].nodes.push_back(one->who.node);
+    content.reasons[place].nodes.push_back(node);
     content.reasons[place].refuses = one->rank() == decisions::Rank::kRefusal;
-    mark_entry(one->who.node, reason.own_entry.index, content);
+    mark_entry(node, reason.own_entry.index, content);
     const picture::Node* sender = content.node(one->seen.message.from);
     if (sender != nullptr && shows_entry(*sender, reason.other_entry))
       mark_entry(sender->id, reason.other_entry.index, content);

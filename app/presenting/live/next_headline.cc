@@ -178,9 +178,10 @@ bool NextHeadline::has_new_situation(Venue& venue) {
   if (std::none_of(analysis::fact_after(facts, seen), facts.end(), changes)) return false;
   const explain::Headline now = explain::situation_of(view_in(venue));
   if (now.topic != situation_.topic) return true;
-  // The headlines about an old leader differ only in how sure they are.
+  // The headlines about an old leader differ only in how sure they are, and a request has its
+  // stops.
   return now.topic != explain::HeadlineTopic::kOldLeader &&
-         now.first.key() != situation_.first.key();
+         now.topic != explain::HeadlineTopic::kRequest && now.first.key() != situation_.first.key();
 }
 
 void NextHeadline::play_trace(Venue& venue, sim::Instant to) {

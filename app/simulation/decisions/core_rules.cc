@@ -305,7 +305,7 @@ constexpr auto kCoreRules = [] {
        .reading(kRole).blocking(kLog)},
     {OF_CORE(kForwardsProposal), kDeed, tr_later("Pass the proposal on to the leader."), acts(4)},
     {OF_CORE(kNoLongerLeader), kIfYes, tr_later("Not the leader? Then ignore the reply."), ignores(1)},
-    {OF_CORE(kMatchRises), kAlways, tr_later("Does the reply confirm more entries? Then raise matchIndex."),
+    {OF_CORE(kMatchRises), kAlways, tr_later("Are more entries confirmed for this node? Then raise matchIndex."),
      acts(2).deciding(kRoutine, DOES(phrase("knows that {1} holds {2}", d.peer, d.seen.message.index)))
        .writing(kMatch)
        .because(tr_later("a match index records what the follower has confirmed to this leader, and not what it has now (figure 2)")),

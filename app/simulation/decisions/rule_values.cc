@@ -365,7 +365,8 @@ Values standing(const Seen& seen) {
 // Says why a leader whose log is too long has chosen this index.
 Values chosen_compaction(const Seen& seen) {
   const std::uint64_t count = seen.number, through = seen.second;
-  words::Phrase why = phrase("A leader keeps its last applied entry, {1}.", seen.applied);
+  words::Phrase why =
+      phrase("The proposal spares {1}, the leader's last applied entry.", seen.applied);
   raft::Index least = raft::previous_index(seen.applied);
   for (const raft::NodeId peer : nodes_in(seen.active)) {
     if (seen.match_of(peer) >= least) continue;

@@ -21,6 +21,8 @@ Phrase rule_of_role(const sim::Fact& fact) {
                ? phrase("a node that hears from no leader in time starts an election")
                : phrase("a candidate needs the votes of a majority");
   }
+  if (event.reason == raft::Reason::kLostElection)
+    return phrase("too many voters have refused, so no majority is left for it");
   if (event.reason == raft::Reason::kQuorumLost)
     return phrase("with check-quorum, a leader without a majority steps down");
   return event.reason == raft::Reason::kHigherTermSeen ? phrase("a newer term beats an older one")
@@ -29,7 +31,7 @@ Phrase rule_of_role(const sim::Fact& fact) {
 
 Phrase rule_of_vote(const raft::Event& vote) {
   if (vote.reason == raft::Reason::kLogOlder)
-    return phrase("a node votes for no log that is behind its own");
+    return phrase("a voter refuses a candidate whose log is behind its own");
   const bool spent =
       vote.kind == raft::EventKind::kVoteGranted || vote.reason == raft::Reason::kAlreadyVoted;
   return spent && !vote.pre_vote ? phrase("a node has one vote in each term") : Phrase();

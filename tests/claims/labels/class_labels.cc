@@ -96,6 +96,14 @@ void add_token_labels(LabelBook& book) {
   book.claim("token", "commit #", [](const Said& s, Glance& g) {
     return token_says(g, [&](const raft::Message& m) { return m.commit.value == s.number(1); });
   });
+  book.claim("token", "have #?", [](const Said& s, Glance& g) {
+    return token_says(g, [&](const raft::Message& m) {
+      return m.type == raft::MessageType::kAppend && m.index.value == s.number(1);
+    });
+  });
+  book.claim("token", "term #", [](const Said& s, Glance& g) {
+    return token_says(g, [&](const raft::Message& m) { return m.term.value == s.number(1); });
+  });
   book.claim("token", "has #", [](const Said& s, Glance& g) {
     return token_says(
         g, [&](const raft::Message& m) { return !m.reject && m.index.value == s.number(1); });
@@ -368,6 +376,7 @@ void read_spoken(LabelBook& book, Glance& g, picture::Content content) {
   constexpr std::size_t kMostMessages = 6;
   const std::vector<picture::Message> messages = std::exchange(content.messages, {});
   content.warning = {};
+  content.reasons.clear();  // tests/claims/live checks them
   content.clients.clear();
   content.further_clients = 0;
   for (const std::string& line : description_of(content, picture::Form::kFreePlay))

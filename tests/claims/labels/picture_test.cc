@@ -13,6 +13,8 @@
 #include "app/presenting/for_class/free_play.h"
 #include "app/presenting/pictures.h"
 #include "app/presenting/stage.h"
+#include "app/simulation/analysis/entries.h"
+#include "app/simulation/analysis/messages.h"
 #include "kv/server.h"
 #include "tests/claims/runs.h"
 #include "tests/claims/untidy.h"
@@ -94,6 +96,19 @@ Wordings wordings_of(const sim::ClusterView& view, const sim::MessageView& messa
         return row.node == message.from.node && row.progress.match >= sent.index &&
                receiver.term == sent.term;
       });
+  // A message that changes its receiver's term or role has a word, even if it is routine.
+  const bool campaigns =
+      receiver.role == sim::RoleName::kCandidate || receiver.role == sim::RoleName::kPreCandidate;
+  const bool changes_office =
+      receiver.state == sim::NodeState::kUp &&
+      !analysis::is_lost(analysis::course_of(view, message)) &&
+      (sent.term > receiver.term ||
+       (campaigns && sent.term == receiver.term && !raft::is_reply(sent.type)));
+  const Wordings if_routine =
+      changes_office ? Wordings{"term " + to_string(sent.term.value)} : Wordings{};
+  const auto holds = [&](raft::Index at, raft::Term term) {
+    return analysis::term_at(view, receiver, at) == term;
+  };
   switch (sent.type) {
     case raft::MessageType::kVote:
       return {"vote?"};
@@ -105,16 +120,24 @@ Wordings wordings_of(const sim::ClusterView& view, const sim::MessageView& messa
     case raft::MessageType::kTimeoutNow:
       return {"take over"};
     case raft::MessageType::kAppend:
-      if (sent.entries.empty())
-        return sent.commit > receiver.commit ? Wordings{"commit " + to_string(sent.commit.value)}
-                                             : Wordings{};
+      if (sent.entries.empty() && sent.term >= receiver.term &&
+          (sent.index > receiver.last ||
+           (sent.index > receiver.commit && !holds(sent.index, sent.log_term))))
+        return {"have " + to_string(index) + "?"};
+      if (sent.entries.empty()) {
+        const bool is_news =
+            sent.commit > receiver.commit || (changes_office && sent.commit.value > 0);
+        return is_news ? Wordings{"commit " + to_string(sent.commit.value)} : if_routine;
+      }
+      if (!changes_office && holds(sent.entries.back()->index, sent.entries.back()->term))
+        return {};
       if (sent.entries.size() == 1)
         return {"entry " + to_string(sent.entries.front()->index.value)};
       return {"entries " + to_string(sent.entries.front()->index.value) + "–" +
               to_string(sent.entries.back()->index.value)};
     case raft::MessageType::kAppendReply:
       if (sent.reject) return {index == 0 ? "no" : to_string(index) + " does not fit"};
-      return is_known || index == 0 ? Wordings{} : Wordings{"has " + to_string(index)};
+      return is_known || index == 0 ? if_routine : Wordings{"has " + to_string(index)};
     case raft::MessageType::kSnapshot:
       return {"snapshot 1–" + to_string(sent.snapshot->index.value)};
     case raft::MessageType::kReadIndex:
@@ -122,8 +145,9 @@ Wordings wordings_of(const sim::ClusterView& view, const sim::MessageView& messa
     case raft::MessageType::kReadIndexReply:
       return {"read index " + to_string(index)};
     case raft::MessageType::kHeartbeat:
+      return changes_office ? Wordings{"heartbeat"} : Wordings{};
     case raft::MessageType::kHeartbeatReply:
-      return sent.reject ? Wordings{"no"} : Wordings{};
+      return sent.reject ? Wordings{"no"} : if_routine;
     default:
       return {std::string(message.type)};
   }

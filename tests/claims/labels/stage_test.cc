@@ -379,7 +379,8 @@ TEST(StagePictures, TheInboxIsReadableInASmallWindow) {
     window.frame(3);
     EXPECT_TRUE(window.draws("n2: heartbeat-reply"));
     for (const ui::Fonts::Drawn& one : window.drawn())
-      EXPECT_FALSE(one.pane == "###stage" && one.text.size() < 20 && one.text.ends_with("…"))
+      EXPECT_FALSE(one.pane == "###stage" && one.text.size() < 20 && one.text.ends_with("…") &&
+                   one.text != "What if…")
           << one.text;
     EXPECT_EQ(window.words_over_words("###stage"), std::vector<std::string>{});
   }

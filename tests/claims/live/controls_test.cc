@@ -256,7 +256,7 @@ TEST_F(ClassControls, LookingKeepsTheScriptAndBackUndoesAWholeAction) {
 TEST_F(ClassControls, ATraceHasOnlyTheButtonsForTime) {
   ASSERT_TRUE(venue.take({{}, *explain::TraceRun::open(in_source_tree("assets/own-raft.jsonl"))}));
   venue.trace()->seek(0);
-  EXPECT_EQ(controls.bar(context()).size() + controls.more(context()).size(), 3U);
+  EXPECT_EQ(controls.bar(context()).size() + controls.more(context()).size(), 4U);
   presenting::Stage stage;
   presenting::LiveSight live;
   int stops = 0;

@@ -66,7 +66,7 @@ const std::vector<Pattern>& patterns() {
       {of("refuses? n([0-9])'s append"), [](F f) { return f.is_up(); }},
       {of("leads term ([0-9]+)"),
        [](F f) { return f.node.role == Role::kLeader && f.node.term->value == f.number; }},
-      {of("asks for votes in term ([0-9]+)"),
+      {of("asks? for votes in term ([0-9]+)"),
        [](F f) { return f.node.role == Role::kCandidate && f.node.term->value == f.number; }},
       {of("asks for pre-votes"), [](F f) { return f.node.role == Role::kPreCandidate; }},
       {of("steps? down|gives? up (?:its|their) elections?|can no longer win.*"),
@@ -79,7 +79,9 @@ const std::vector<Pattern>& patterns() {
        [](F f) { return f.node.role == Role::kLeader && f.truth().commit.value < f.number; }},
       {of("goes back to entry [0-9]+ for n([0-9])"),
        [](F f) { return f.node.role == Role::kLeader; }},
-      {of("turns? (?:a client|clients) away"), [](F f) { return f.node.role != Role::kLeader; }},
+      {of("turns? (?:a client|clients) away"), [](F f) { return f.is_up(); }},
+      {of("refuses? a message of n([0-9])"),
+       [](F f) { return f.is_up() && f.node.term->value > 1; }},
       {of("crash(?:es)?"), [](F f) { return f.node.health == picture::Health::kDown; }},
       {of("restarts?"), [](F f) { return f.is_up(); }},
       {of("leads, and .*"), [](F f) { return f.node.role == Role::kLeader; }}};
@@ -153,11 +155,18 @@ class Hall : public Lecturer {
   template <class Refute>
   void check_age(const std::string& headline, const Refute& refute) {
     const Event now = run().position().events;
+    // Under a workload, appends overtake each other all the time, and only Next stops for that.
+    const bool serves_workload =
+        std::ranges::any_of(run().view().open_requests, [this](std::uint64_t id) {
+          return run().view().requests[id - 1].client >= sim::kFirstWorkloadClient;
+        });
     if (std::exchange(past_event_, headline) != headline || sight.words.alarmed) past_since_ = now;
-    for (auto fact = run().facts().rbegin();
-         fact != run().facts().rend() && fact->event > past_since_; ++fact) {
+    const Event since = std::exchange(past_since_, now);
+    for (auto fact = run().facts().rbegin(); fact != run().facts().rend() && fact->event > since;
+         ++fact) {
       const bool wins = fact->kind == FactKind::kRole && fact->role == raft::Role::kLeader;
-      if (wins || is_refusal(*fact)) refute("lingers");
+      const bool is_routine = fact->core.kind == raft::EventKind::kAppendRefused && serves_workload;
+      if (wins || (is_refusal(*fact) && !is_routine)) refute("lingers");
     }
   }
 
@@ -399,6 +408,20 @@ TEST_F(DecidingMoment, InALectureNextRetracesWhatStepBackHasTakenBack) {
   EXPECT_EQ(sight.words.headline, stops[0]);
   EXPECT_THAT(next_stops(2), ElementsAre(stops[1], stops[2]));
   EXPECT_EQ(run().branches(), branches);
+}
+
+TEST_F(DecidingMoment, WhatIfTellsTheDecisionThatItHasPlayedAgain) {
+  open(kCandidateIsBehind);
+  next_stops(1);
+  ASSERT_TRUE(press("what-if") && press("what-if.vote-without-log-check"));
+  EXPECT_EQ(words(),
+            "n1, n2, n3 and n4 grant n5 their votes. “Our log is newer, but we do not check that: "
+            "entry 2 > entry 1”");
+}
+
+TEST_F(DecidingMoment, RivalCandidatesShareAHeadline) {
+  open("network perfect\ncampaign n2\ntick 0.2\ncampaign n4\n");
+  EXPECT_EQ(sight.words.headline, "n2 and n4 ask for votes in term 1");
 }
 
 TEST_F(DecidingMoment, TheSheetWaitsUntilAHiddenMistakeIsRevealed) {

@@ -80,21 +80,23 @@ void add_rule_claims(Book<LiveMoment>& book) {
   book.claim("a follower answers when the entry is on its disk", [](const Said&, M& m) {
     return !m.cluster.nodes_view().node(m.news.node)->disk_lies;
   });
-  book.states_nothing(
-      {"a candidate needs the votes of a majority",
-       "a node that hears from no leader in time starts an election",
-       "here a change counts once it is applied; in the paper, at once",
-       "a snapshot has all that its sender had applied", "the trace ends here",
-       "a candidate leads once a majority has voted for it",
-       "with pre-vote, a node first asks if it could win",
-       "with check-quorum, a leader without a majority steps down",
-       "a newer term beats an older one", "a node votes for no log that is behind its own",
-       "a node has one vote in each term",
-       "a leader commits an entry of its term once a majority has stored it",
-       "an entry is not safe until it is committed",
-       "a follower learns from its leader what is committed",
-       "where two logs conflict, the leader's entries win",
-       "a crash loses all that the disk has not stored", "a node always starts as a follower"});
+  book.states_nothing({"a candidate needs the votes of a majority",
+                       "a node that hears from no leader in time starts an election",
+                       "here a change counts once it is applied; in the paper, at once",
+                       "a snapshot has all that its sender had applied", "the trace ends here",
+                       "a candidate leads once a majority has voted for it",
+                       "with pre-vote, a node first asks if it could win",
+                       "with check-quorum, a leader without a majority steps down",
+                       "a newer term beats an older one",
+                       "too many voters have refused, so no majority is left for it",
+                       "a voter refuses a candidate whose log is behind its own",
+                       "a node has one vote in each term",
+                       "a leader commits an entry of its term once a majority has stored it",
+                       "an entry is not safe until it is committed",
+                       "a follower learns from its leader what is committed",
+                       "where two logs conflict, the leader's entries win",
+                       "a crash loses all that the disk has not stored",
+                       "a node always starts as a follower"});
 }
 
 Book<LiveMoment> live_book() {
