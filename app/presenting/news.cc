@@ -124,10 +124,12 @@ const sim::Fact* greatest_change(const ToldRun& run, const NewsWanted& wanted) {
   return best;
 }
 
-// A refusal with its reason gives way only to a fault.
+// A refusal with its reason gives way only to a fault, and so does a vote that only a mistake
+// grants.
 std::pair<Weight, bool> weight_as_news(const Decision& decision, const ToldRun& run) {
   const bool has_reason = decision.effect().reason != nullptr;
-  if (decision.rank() == decisions::Rank::kRefusal)
+  if (decision.rank() == decisions::Rank::kRefusal ||
+      (has_reason && decision.mistake && is_answer(decision)))
     return {has_reason ? Weight::kLeader : Weight::kRefusal, has_reason};
   const sim::Fact* fact = analysis::find_fact(run.facts, decision.fact);
   const Weight of_fact = fact != nullptr ? weight_as_news(*fact, run) : Weight::kNothing;

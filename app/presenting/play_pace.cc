@@ -57,7 +57,11 @@ void PlayPace::notice_stop(session::Session& session, double ticks_per_second) {
   const std::vector<Decision> stop = shown_stop(run, now.at, ticks_per_second);
   if (stop.empty() || stop.back().id.event <= seen) return;
   const Decision& newest = stop.back();
-  if (read_ && (is_repeat(*read_, newest) || (reading_ > 0 && answer_the_same(*read_, newest))))
+  // A further candidate, vote or refusal has a headline like the one that has just been read.
+  const auto is_alike = [&](const Decision& one) {
+    return one.id.event <= seen && one.rule == newest.rule;
+  };
+  if (read_ && (is_repeat(*read_, newest) || std::any_of(stop.begin(), stop.end(), is_alike)))
     return;
   read_ = std::make_shared<const Decision>(newest);
   reading_ = reading_seconds(newest) / std::max(1.0, ticks_per_second);

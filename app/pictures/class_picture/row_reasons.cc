@@ -100,12 +100,20 @@ struct Bracket {
   std::size_t first = 0, last = 0;
 };
 
+// Returns the plate of the row's island.
+const Grid::Plate& plate_of(const Grid& grid, std::size_t row) {
+  return *std::find_if(grid.plates.begin(), grid.plates.end() - 1,
+                       [&](const Grid::Plate& one) { return grid.rows[row].y < one.bottom; });
+}
+
 std::vector<Bracket> brackets_of(const Stage& stage, const Grid& grid) {
   std::vector<Bracket> brackets;
   for (std::size_t i = 0; i < grid.rows.size(); ++i) {
     const Reason* reason = reason_of(stage.content, grid.rows[i].node->id);
     if (reason == nullptr) continue;
-    if (brackets.empty() || brackets.back().reason != reason) brackets.push_back({reason, i});
+    if (brackets.empty() || brackets.back().reason != reason ||
+        &plate_of(grid, brackets.back().last) != &plate_of(grid, i))
+      brackets.push_back({reason, i});
     brackets.back().last = i;
   }
   return brackets;
@@ -161,9 +169,10 @@ void draw_reasons(const Stage& stage, const Grid& grid) {
     return (grid.rows[brackets[i - 1].last].y + grid.rows[brackets[i].first].y) / 2;
   };
   for (std::size_t i = 0; i < brackets.size(); ++i) {
-    const float top = border_above(i);
-    draw_bracket(stage, grid, brackets[i],
-                 {stage.box.x, top, stage.box.w, border_above(i + 1) - top});
+    const Grid::Plate& plate = plate_of(grid, brackets[i].first);
+    const float top = std::max(border_above(i), plate.top);
+    const float bottom = std::min(border_above(i + 1), plate.bottom);
+    draw_bracket(stage, grid, brackets[i], {stage.box.x, top, stage.box.w, bottom - top});
   }
 }
 

@@ -232,7 +232,9 @@ void draw_sizes_after_logs(const Stage& stage, const Grid& grid) {
       brush.box({room.x - 10, room.y, kWide + 10, room.h}, 14, brush.colours().plate);
       brush.try_label({room.x, room.y + 19}, size, {36, brush.colours().ink}, room);
       brush.try_label({room.x, room.y + 56}, verdict, plain, room);
-    } else if (!verdict.empty() && stage.content.planned.empty()) {
+    } else if (!verdict.empty() && stage.content.planned.empty() &&
+               (stage.content.reasons.empty() || grid.pitch >= kLeastSplitPitch)) {
+      // Between low rows, the marks of a reason reach the zigzag.
       const std::size_t below = std::max<std::size_t>(i, 1);
       const Point at{i == 0 ? grid.table.logs : grid.table.logs + 380,
                      (grid.plates[below - 1].bottom + grid.plates[below].top) / 2};

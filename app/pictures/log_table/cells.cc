@@ -143,6 +143,11 @@ class LogRow {
           {.stacked = stacks && w > least_stripe(fold) + 10, .counted = c_.look.counts_folds});
     }
     if (at_desk_ || log_.last >= fold.last || log_.last == log_.compacted) return;
+    // The marked place of an entry that it lacks needs that room.
+    const auto is_lacked = [this](const Highlight& one) {
+      return one.row == node_.id && one.first > log_.last;
+    };
+    if (std::any_of(c_.content.highlights.begin(), c_.content.highlights.end(), is_lacked)) return;
     const Point end{end_ + 10, row_.y + table_.cell_h / 2};
     c_.brush.try_label(end, tr("to {1}", log_.last), {kSmallestText, c_.faint(), Font::kPlain},
                        {end.x, table_.panel.y, columns_.width() - end.x, table_.panel.h});

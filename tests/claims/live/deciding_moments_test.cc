@@ -93,10 +93,6 @@ bool is_refusal(const Fact& fact) {
                            fact.core.kind == raft::EventKind::kAppendRefused);
 }
 
-bool is_refusing_reply(const sim::MessageView& message) {
-  return message.refusal && message.to.client == 0;
-}
-
 std::uint64_t last_term_of(const sim::NodeView& node) {
   return node.last < node.first ? node.snapshot_term.value : node.log->entry(node.last)->term.value;
 }
@@ -120,8 +116,12 @@ class Hall : public Lecturer {
     if (subjects_.empty() && !is_situation(headline)) check_age(headline, refute);
     // An answer is told only while it can be seen, or while it is decided and stored.
     const bool tells_refusal = headline.find(" refuse") != std::string::npos && !subjects_.empty();
-    if (tells_refusal && std::ranges::none_of(view.messages, is_refusing_reply) &&
-        !has_just_refused())
+    // The answer to an old term only carries the newer one.
+    const auto is_its_reply = [&](const sim::MessageView& one) {
+      return std::ranges::count(subjects_, one.from.node) > 0 &&
+             (one.refusal || (headline.contains("a message of") && one.type.ends_with("-reply")));
+    };
+    if (tells_refusal && std::ranges::none_of(view.messages, is_its_reply) && !has_just_refused())
       refute("has outlived its message");
     for (const picture::Reason& reason : sight.content.reasons) {
       ++met[std::regex_replace(reason.words, kDigits, "#")];
