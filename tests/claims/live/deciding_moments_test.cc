@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "app/explaining/explain/surprises.h"
+#include "app/presenting/nearby_commands.h"
 #include "app/simulation/session/run_scenario.h"
 #include "tests/claims/live/lecturer.h"
 #include "tests/claims/record.h"
@@ -162,6 +163,9 @@ class Hall : public Lecturer {
         });
     if (std::exchange(past_event_, headline) != headline || sight.words.alarmed) past_since_ = now;
     const Event since = std::exchange(past_since_, now);
+    // A further command may have the same words.
+    const session::RecordedCommand* const action = presenting::nearby_commands(run()).last;
+    if (action != nullptr && action->at.events >= since) return;
     for (auto fact = run().facts().rbegin(); fact != run().facts().rend() && fact->event > since;
          ++fact) {
       const bool wins = fact->kind == FactKind::kRole && fact->role == raft::Role::kLeader;
