@@ -1,6 +1,5 @@
 #include "app/simulation/decisions/follow.h"
 
-#include <algorithm>
 #include <map>
 #include <set>
 #include <utility>
@@ -86,11 +85,13 @@ std::string checked_way(session::Session& run, const Thread& thread) {
     EXPECT_TRUE(run.seek(session::AtEvent{step.at.events}));
     const sim::NodeView& node = *run.view().node(*id);
     // A node that fails in this very event shows only what its disk has kept.
-    const auto stops_it = [&](const sim::Fact& fact) {
-      return fact.event == step.at.events && fact.node == *id &&
-             (fact.kind == sim::FactKind::kCrash || fact.kind == sim::FactKind::kHalt);
+    const auto stops_it = [&id](const Decision& one) {
+      return one.who.node == *id && one.write_of(ValueKind::kRunning) != nullptr;
     };
-    if (std::ranges::any_of(run.facts(), stops_it)) continue;
+    if (node.state != sim::NodeState::kUp &&
+        run.decisions().first({step.at.events, 0}, after_event(step.at.events), {}, stops_it) !=
+            nullptr)
+      continue;
     const raft::Index index{thread.number};
     const bool holds =
         index <= node.last && (index < node.first || node.log->entry(index)->term == thread.term);
@@ -101,14 +102,14 @@ std::string checked_way(session::Session& run, const Thread& thread) {
                                                 {" applies", holds && node.applied >= index}};
     const auto claim = claims.find(label.substr(2));
     EXPECT_TRUE(claim == claims.end() || claim->second)
-        << "entry " << index.value << ": " << labels;
+        << "entry " << index.value << " in event " << step.at.events << ": " << labels;
   }
   return labels + (way->has_ended ? "end" : "open");
 }
 
 TEST(Way, ItsStepsAreTrueInSwarmRuns) {
   std::size_t commits = 0;
-  for_each_seed(6, [&commits](std::uint64_t seed) {
+  const auto check = [&commits](std::uint64_t seed) {
     fuzz::Played played = swarm_of(seed);
     std::vector<Thread> threads;
     played.session.decisions().each({0, UINT64_MAX}, {}, [&](const Decision& one) {
@@ -119,7 +120,9 @@ TEST(Way, ItsStepsAreTrueInSwarmRuns) {
     for (std::size_t i = 0; i < threads.size(); i += 1 + threads.size() / 6)
       commits +=
           checked_way(played.session, threads[i]).find("commits") != std::string::npos ? 1U : 0U;
-  });
+  };
+  for_each_seed(6, check);
+  check(90012);  // a request's second attempt gets another entry
   EXPECT_GT(commits, 0U);
 }
 

@@ -72,7 +72,9 @@ void add_client(Reader& reader, std::uint64_t request, Decisions& all) {
   reader.each({0, UINT64_MAX}, {.request = request}, [&](const Decision& one) {
     const bool ends =
         has_written(one, kAnswer) && (commit || one.rule == AnyRule(WorldRule::kGivesUp));
-    if (one.request == request && (one.id < start || ends)) all.push_back(one);
+    // An earlier attempt of the request has another entry.
+    const bool leads_up = one.id < start && !has_written(one, kLog);
+    if (one.request == request && (leads_up || ends)) all.push_back(one);
   });
   std::sort(all.begin(), all.end(),
             [](const Decision& a, const Decision& b) { return a.id < b.id; });
