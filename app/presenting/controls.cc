@@ -423,7 +423,7 @@ void Controls::show(const Context& context, const Stage& stage, Sight& sight) {
   // The sheet lies where the reasons would stand.
   if (has_sheet() && !sight.content.reasons.empty()) {
     const picture::Reason reason = std::exchange(sight.content.reasons, {}).front();
-    sight.words.text = {{{tr("“{1}”", reason.text())}}};
+    sight.words.text = {{{tr("“{1}”", reason.words)}}};
   }
   if (!state.close_up && state.why_none.empty()) return;
   const std::vector<std::string> names = wall_names_in(context);

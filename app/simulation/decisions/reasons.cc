@@ -184,6 +184,8 @@ Reason turns_client_away(const Seen& /*seen*/, bool /*several*/) {
 }
 
 Reason does_not_lead(const Seen& seen, bool several) {
+  if (seen.leader != raft::kNoNode)
+    return {turns_client_away(seen, several).deed, phrase("Ask the leader, {1}", seen.leader)};
   return {turns_client_away(seen, several).deed,
           several ? phrase("We do not lead") : phrase("I do not lead")};
 }

@@ -227,6 +227,7 @@ class Hall : public Lecturer {
     if (says("term is over")) return node.term.value == other && own < other;
     if (says("it is of an older term")) return node.term.value == own && other < own;
     if (says("do not lead")) return node.role != sim::RoleName::kLeader;
+    if (says("Ask the leader, n#")) return node.role != sim::RoleName::kLeader && named != node.id.value;
     if (says("I still lead")) return node.role == sim::RoleName::kLeader;
     if (says("A leader may still be alive")) return node.options.check_quorum;
     return says("may have been newer") && node.damage.has_value();
@@ -419,8 +420,7 @@ TEST_F(DecidingMoment, WhatIfTellsTheDecisionThatItHasPlayedAgain) {
   next_stops(1);
   ASSERT_TRUE(press("what-if") && press("what-if.vote-without-log-check"));
   EXPECT_EQ(words(),
-            "n1, n2, n3 and n4 grant n5 their votes. “Our log is newer, but we do not check that: "
-            "entry 2 > entry 1”");
+            "n1, n2, n3 and n4 grant n5 their votes. “Our log is newer, but we do not check that”");
 }
 
 TEST_F(DecidingMoment, RivalCandidatesShareAHeadline) {
