@@ -88,8 +88,7 @@ std::vector<Decision> shown_stop(const ToldRun& run, sim::Instant since, double 
   const auto found = std::find_if(stops.rbegin(), stops.rend(),
                                   [&](const Decision& one) { return is_shown(one, run, since); });
   if (found == stops.rend()) return {};
-  const Decision newest = *found;
-  std::erase_if(stops, [&](const Decision& one) {
+  std::erase_if(stops, [&run, newest = *found](const Decision& one) {
     const bool belongs = one.at == newest.at || answer_the_same(one, newest);
     // Rivals in one election are seen together.
     const bool stays = one.rank() == Rank::kRefusal ||

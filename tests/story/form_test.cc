@@ -251,7 +251,7 @@ Texts notes_by_slide(const std::string& text) {
   return all;
 }
 
-const std::string kQuestionAndItsRun =
+constexpr const char* kQuestionAndItsRun =
     "\n```predict\nQ: Who?\n- [x] n1 | So.\n- [ ] n2 | No.\n```\n\n```raft\ntick 1\n```\n";
 
 StepForm with_numbered_notes(const std::string& text) {

@@ -32,6 +32,11 @@ std::vector<raft::NodeId> nodes_named_in(const std::string& text) {
   return nodes;
 }
 
+const std::regex& digits_pattern() {
+  static const std::regex kDigits("[0-9]+");
+  return kDigits;
+}
+
 // One frame, and what its headline says of one node.
 struct Framed {
   const Content& content;
@@ -125,7 +130,7 @@ class Hall : public Lecturer {
     if (tells_refusal && std::ranges::none_of(view.messages, is_its_reply) && !has_just_refused())
       refute("has outlived its message");
     for (const picture::Reason& reason : sight.content.reasons) {
-      ++met[std::regex_replace(reason.words, kDigits, "#")];
+      ++met[std::regex_replace(reason.words, digits_pattern(), "#")];
       for (const raft::NodeId id : reason.nodes) {
         if (!holds(reason, *view.node(id))) refute("has the false reason: " + reason.text());
       }
@@ -202,14 +207,14 @@ class Hall : public Lecturer {
   }
 
   static bool holds(const picture::Reason& reason, const sim::NodeView& node) {
-    const std::string words = std::regex_replace(reason.words, kDigits, "#");
+    const std::string words = std::regex_replace(reason.words, digits_pattern(), "#");
     const auto says = [&words](const char* end) { return words.ends_with(end); };
     const std::uint64_t own = reason.own.number, other = reason.other.number;
     const bool is_own_end =
         own == (reason.own.name == "term" ? last_term_of(node) : node.last.value);
     std::smatch digits;
     const std::uint64_t named =
-        std::regex_search(reason.words, digits, kDigits) ? std::stoull(digits[0]) : 0;
+        std::regex_search(reason.words, digits, digits_pattern()) ? std::stoull(digits[0]) : 0;
     if (node.state != sim::NodeState::kUp) return false;
     if (says("last entry is newer") || says("log is longer") || says("do not check that"))
       return is_own_end && own > other;
@@ -227,13 +232,13 @@ class Hall : public Lecturer {
     if (says("term is over")) return node.term.value == other && own < other;
     if (says("it is of an older term")) return node.term.value == own && other < own;
     if (says("do not lead")) return node.role != sim::RoleName::kLeader;
-    if (says("Ask the leader, n#")) return node.role != sim::RoleName::kLeader && named != node.id.value;
+    if (says("Ask the leader, n#"))
+      return node.role != sim::RoleName::kLeader && named != node.id.value;
     if (says("I still lead")) return node.role == sim::RoleName::kLeader;
     if (says("A leader may still be alive")) return node.options.check_quorum;
     return says("may have been newer") && node.damage.has_value();
   }
 
-  static inline const std::regex kDigits{"[0-9]+"};
   std::string matched_, past_event_;
   Event past_since_ = 0;
   const Pattern* pattern_ = nullptr;
@@ -339,7 +344,7 @@ class DecidingMoment : public testing::Test, protected Lecturer {
   }
 };
 
-const std::string kCandidateIsBehind =
+constexpr const char* kCandidateIsBehind =
     "network perfect\ncampaign n1\nuntil converged\ncrash n5\nput x 1\nuntil result r1 = ok\ntick "
     "2\n"
     "cut n1 n5\nrestart n5\ncampaign n5\nmend n1 n5\n";
