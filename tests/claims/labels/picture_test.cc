@@ -13,8 +13,6 @@
 #include "app/presenting/for_class/free_play.h"
 #include "app/presenting/pictures.h"
 #include "app/presenting/stage.h"
-#include "app/simulation/analysis/entries.h"
-#include "app/simulation/analysis/messages.h"
 #include "kv/server.h"
 #include "tests/claims/runs.h"
 #include "tests/claims/untidy.h"
@@ -74,6 +72,17 @@ Wordings wordings_to_client(const sim::ClusterView& view, const sim::MessageView
   }
 }
 
+// A message that the user holds is not lost, because its link may heal before it goes on.
+bool is_lost_on_link(const sim::ClusterView& view, const sim::MessageView& message) {
+  constexpr sim::Duration kHeldFor = sim::ticks(1'000'000);
+  const bool is_held =
+      !message.due || (*message.due >= message.sent + kHeldFor && !message.at_receiver);
+  const bool is_cut = std::ranges::any_of(view.links, [&message](const sim::LinkView& link) {
+    return link.cut && link.from == message.from && link.to == message.to;
+  });
+  return !is_held && (message.fate == sim::Fate::kLostOnWay || (is_cut && !message.at_receiver));
+}
+
 // Says from the message itself how its word may read. A dot has no wording.
 Wordings wordings_of(const sim::ClusterView& view, const sim::MessageView& message) {
   if (message.unwritten) return {};
@@ -100,14 +109,16 @@ Wordings wordings_of(const sim::ClusterView& view, const sim::MessageView& messa
   const bool campaigns =
       receiver.role == sim::RoleName::kCandidate || receiver.role == sim::RoleName::kPreCandidate;
   const bool changes_office =
-      receiver.state == sim::NodeState::kUp &&
-      !analysis::is_lost(analysis::course_of(view, message)) &&
+      receiver.state == sim::NodeState::kUp && !is_lost_on_link(view, message) &&
       (sent.term > receiver.term ||
        (campaigns && sent.term == receiver.term && !raft::is_reply(sent.type)));
   const Wordings if_routine =
       changes_office ? Wordings{"term " + to_string(sent.term.value)} : Wordings{};
   const auto holds = [&](raft::Index at, raft::Term term) {
-    return analysis::term_at(view, receiver, at) == term;
+    if (at == receiver.snapshot_index) return receiver.snapshot_term == term;
+    if (at < receiver.snapshot_index) return receiver.committed->at(at) == term;
+    const raft::EntryPtr entry = at <= receiver.last ? receiver.log->entry(at) : nullptr;
+    return entry != nullptr && entry->term == term;
   };
   switch (sent.type) {
     case raft::MessageType::kVote:
