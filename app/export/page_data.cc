@@ -208,8 +208,8 @@ void PageData::take_pictures(session::Session& session, const story::Scene* scen
   ring_.add(moments_, [&](const scene::Theme& theme, scene::DisplayList& list) {
     ring = presenting::draw_ring({list, theme}, stage_,
                                  {.box = kPageRing, .bare = true, .for_each_event = true});
-    if (scene == nullptr ||
-        (!scene->hides_mistakes && !scene->covers.hides(lesson::Coverable::kChecks)))
+    const bool hides_mistakes = scene == nullptr ? options_.hides_mistakes : scene->hides_mistakes;
+    if (!hides_mistakes && !stage_.covers().hides(lesson::Coverable::kChecks))
       presenting::draw_badges_of({list, theme}, view, kPageRing);
   });
   sprites_.add(moments_, view, ring);

@@ -148,7 +148,7 @@ Status Picture::open_close_up(session::Session& session, const std::string& name
     what = {};
   presenting::check_answers(session);
   stage_.show(session);
-  close_up_ = presenting::content_of(stage_, {.names = names_});
+  close_up_ = presenting::content_of(stage_, {.names = names_, .hides_mistakes = hides_mistakes_});
   close_up_words_ = presenting::CloseUps().show(stage_, &session, what, close_up_);
   if (close_up_words_) return ok();
   return Error{Code::kInvalidArgument, "--close-up: this moment has no node or message '" + name +

@@ -249,8 +249,9 @@ void Slides::draw(scene::DisplayList& list, session::Session& session, std::size
 
 picture::Content Slides::content_now(session::Session& session, std::size_t page) {
   if (!deck_) {
-    stage_.show(session, outline_->scenes[page - 1].covers, {});
-    return presenting::content_of(stage_, {});
+    const story::Scene& scene = outline_->scenes[page - 1];
+    stage_.show(session, scene.covers, {});
+    return presenting::content_of(stage_, {.hides_mistakes = scene.hides_mistakes});
   }
   picture::Content content = deck_->scene().on_the_way(page - 1, session, stage_);
   if (!content.exhibit && deck_->scene().needs(page - 1).form == picture::Form::kRows)

@@ -67,5 +67,17 @@ TEST(PageData, HeartbeatsDrawNoLogs) {
   EXPECT_EQ(pictures_in("100"), pictures_in("10"));
 }
 
+TEST(PageData, AHiddenMistakeHasNoBadge) {
+  const auto has_badge = [](bool hides_mistakes) {
+    session::Session run = story::run_of("mistake vote-not-stored on\ntick 2\n");
+    Options options;
+    options.hides_mistakes = hides_mistakes;
+    return page_data(run, options, *find_range(run, {}, {}), CountingMeasure(), {})
+        ->contains("Rule off");
+  };
+  EXPECT_TRUE(has_badge(false));
+  EXPECT_FALSE(has_badge(true));
+}
+
 }  // namespace
 }  // namespace exporter
