@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <string>
 
+#include "app/explaining/step/tick.h"
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/step/drawings/stage_signs.h"
 #include "app/front_ends/window/features/step/pages/step.h"
