@@ -4,6 +4,7 @@ raftarium_core_library(kv
   past_state.cc
   server.cc
   server_reads.cc
+  server_saving.cc
   server_sessions.cc
   server_snapshot.cc
   server_waiting.cc

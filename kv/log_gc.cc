@@ -16,14 +16,15 @@ constexpr std::uint64_t kRowsOnFullDisk = 4;
 
 Result<ErrorKind> Server::compact(raft::Index last) {
   const bool leads = node_->role() == raft::Role::kLeader;
-  if (asks(Rule::kCompactionAtFollower, !leads)) return ErrorKind::kNotLeader;
+  if (etcd() && asks(Rule::kCompactionAtFollower, !leads)) return ErrorKind::kNotLeader;
   if (last > applied_) {
     return Error{Code::kInvalidArgument, "the log cannot be compacted through entry " +
                                              std::to_string(last.value) + ": only entries up to " +
                                              std::to_string(applied_.value) + " are applied"};
   }
   const bool names_none = last.value == 0;
-  if (names_none && applied_.value > 0) last = raft::previous_index(applied_);
+  if (etcd() && names_none && applied_.value > 0) last = raft::previous_index(applied_);
+  if (figure_2()) last = applied_;
   const bool gone = last < store_->first_index();
   if (asks(Rule::kCompactedAlready, gone, last.value)) return ErrorKind::kNone;
   does(Rule::kCompactsOnOrder, names_none ? 1 : 0, last.value);
@@ -31,10 +32,17 @@ Result<ErrorKind> Server::compact(raft::Index last) {
 }
 
 ErrorKind Server::propose_compaction(raft::Index last) {
-  Command command;
-  command.op = Op::kCompact;
-  command.compact_index = last;
-  if (!node_->propose(encode(command))) return ErrorKind::kDropped;
+  if (etcd()) {
+    Command command;
+    command.op = Op::kCompact;
+    command.compact_index = last;
+    if (!node_->propose(encode(command))) return ErrorKind::kDropped;
+  }
+  // The node asks nobody (section 7).
+  if (figure_2()) {
+    compact_goal_ = last;
+    maintenance_due_ = true;
+  }
   compact_proposed_ = last;
   return ErrorKind::kNone;
 }
@@ -61,10 +69,10 @@ void Server::forget_dropped_compaction() {
     compact_proposed_ = {};
 }
 
-// The leader proposes a compaction when its log has too many entries or bytes. It keeps up to half
-// of them if a follower still lacks them, since entries are cheaper to send than a snapshot.
+// Starts a compaction when the log has too many applied entries or bytes.
 void Server::collect_log() {
-  if (node_->role() != raft::Role::kLeader) {
+  // Only the leader can propose one.
+  if (etcd() && node_->role() != raft::Role::kLeader) {
     compact_proposed_ = {};
     return;
   }
@@ -80,16 +88,22 @@ void Server::collect_log() {
     too_large = log_bytes_ >= options_.log_gc_bytes && compact_proposed_ < store_->first_index();
   }
   if (count < 2 || (!too_many && !too_large)) return;
+  raft::Index through = applied_;
+  if (etcd()) through = index_to_propose(count);
+  // Each compaction is an entry itself. To compact only those would go on for ever.
+  if (etcd() && only_compactions(start, through)) return;
+  does(Rule::kLogTooLong, count, through.value);
+  propose_compaction(through);
+}
+
+// The leader keeps up to half of its `count` applied entries if a follower still lacks them, since
+// entries are cheaper to send than a snapshot.
+raft::Index Server::index_to_propose(std::uint64_t count) const {
   raft::Index slowest = raft::previous_index(applied_);
   for (const auto& [id, progress] : node_->status().progress) {
     if (id != node_->id() && progress.recently_active) slowest = std::min(slowest, progress.match);
   }
-  const raft::Index least{applied_.value - (count + 1) / 2};
-  const raft::Index through = std::max(slowest, least);
-  // Each compaction is an entry itself. To compact only those would go on for ever.
-  if (only_compactions(start, through)) return;
-  does(Rule::kLogTooLong, count, through.value);
-  propose_compaction(through);
+  return std::max(slowest, {applied_.value - (count + 1) / 2});
 }
 
 bool Server::only_compactions(raft::Index after, raft::Index through) const {
@@ -116,6 +130,8 @@ void Server::remember_past(std::shared_ptr<const PastState> past) {
 
 // Returns how far the log may be compacted now, at most to `wanted`.
 raft::Index Server::compactable(raft::Index wanted, raft::Index applied) const {
+  // Only save_snapshot() drops entries.
+  if (figure_2()) return {};
   const raft::Index most = std::min(wanted, applied);
   return std::min(most, sender_.needed_from().value_or(most));
 }
@@ -135,6 +151,10 @@ Result<bool> Server::maintain() {
     halt("its disk did not take a piece of its housekeeping");
     return done.error();
   };
+  if (figure_2() && snapshot_is_due()) {
+    const Result<bool> saved = written(save_snapshot());
+    if (!saved || *saved) return saved;
+  }
   // Drop the entries that were kept for a snapshot transfer, once it no longer needs them.
   if (const raft::Index through = compactable(compact_goal_, applied_);
       through >= store_->first_index() && !disk_is_full_) {

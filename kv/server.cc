@@ -23,10 +23,8 @@ Result<Server> Server::open(Options options, std::unique_ptr<Store> store, raft:
   RAFT_TRY_ASSIGN(std::unique_ptr<Core> node,
                   make_core ? make_core(options.raft, *store, observer) : built_in());
   Server server({}, std::move(node), std::move(store));
-  server.options_ = options.server;
-  server.election_tick_ = options.raft.election_tick;
-  server.mistakes_ = options.raft.mistakes;
-  server.sender_.set_mistakes(server.mistakes_);
+  server.dialect_ = options.raft.dialect;
+  server.take_options(options);
   server.machine_ = StateMachine(std::move(rows), std::move(sessions));
   server.applied_ = server.store_->applied();
   server.compact_goal_ = raft::previous_index(server.store_->first_index());
@@ -76,11 +74,17 @@ void Server::tick() {
   report_transfers();
 }
 
-void Server::reconfigure(const Options& options) {
+void Server::take_options(const Options& options) {
   options_ = options.server;
   election_tick_ = options.raft.election_tick;
   mistakes_ = options.raft.mistakes;
   sender_.set_mistakes(mistakes_);
+  // A follower gets no heartbeats during a transfer, so its chunks must come in time.
+  if (figure_2()) sender_.resend_within(election_tick_ / 3);
+}
+
+void Server::reconfigure(const Options& options) {
+  take_options(options);
   node_->reconfigure(options.raft);
 }
 
@@ -110,6 +114,8 @@ void Server::request(Ticket ticket, const Header& header, const Command& command
   answer.ticket = ticket;
   if (!is_read(command.op)) way = ReadWay::kLog;
   if (node_->reads_by_log() && way != ReadWay::kLocal) way = ReadWay::kLog;
+  // Without a no-op, only an entry shows that the leader knows of all commits (section 8).
+  if (figure_2() && way != ReadWay::kLocal) way = ReadWay::kLog;
   bool local = way == ReadWay::kLocal;
   // Mistake: the leader reads its own rows, although it may have been deposed.
   if (wrong(Mistake::kLocalRead) && is_read(command.op) && node_->role() == raft::Role::kLeader)
@@ -145,6 +151,7 @@ void Server::propose(Answer answer, const Header& header, Command command) {
   answer.error = admitted ? ErrorKind::kDropped : ErrorKind::kSessionExpired;
   answers_.push_back(std::move(answer));
   if (wrong(Mistake::kSlowLeaderStepsDown)) return;
+  if (figure_2()) return;
   // A hanging disk keeps max_uncommitted_size exceeded, and watch_disk() needs a new entry to time
   // the others. An empty one always fits.
   const bool all_timed = ticks_waiting_for_disk_ > election_tick_ && pace_.open.empty() &&
@@ -533,7 +540,10 @@ void Server::report_effects(const Command& command, raft::Index index, const App
 }
 
 Result<std::optional<Applied>> Server::write_apply() {
-  const Status written = store_->write_apply(unwritten_apply_->write);
+  Status written = ok();
+  if (etcd()) written = store_->write_apply(unwritten_apply_->write);
+  // The state machine is in memory, and only a snapshot stores it.
+  if (figure_2()) note_unsaved(unwritten_apply_->write);
   if (found_no_room(written)) {
     bool is_ahead = !unwritten_apply_->undone;
     if (wrong(Mistake::kFullDiskKeepsRowsAhead)) is_ahead = false;

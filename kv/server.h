@@ -10,6 +10,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -153,11 +154,21 @@ class ServerState {
     raft::Term compacted_term = {};  // the term of the entry `what.compacted`
   };
 
+  // The keys and the clients whose rows and sessions may differ from the stored ones.
+  struct Unsaved {
+    std::set<std::string> keys;
+    std::set<std::uint64_t> clients;
+  };
+
+  raft::Dialect dialect_ = raft::Dialect::kEtcd;
   ServerOptions options_;
   raft::MistakeSet mistakes_;
   std::uint64_t election_tick_ = 10;
   StateMachine machine_;
   raft::Index applied_;
+  // Only in figure 2, where the store has the last snapshot, and not the state machine. Copies
+  // share it until one of them applies an entry. Null: nothing differs.
+  std::shared_ptr<Unsaved> unsaved_;
   // The highest index in an applied compaction. Entries that a snapshot transfer needs go later.
   raft::Index compact_goal_;
   raft::Index compact_proposed_;  // the last compaction that this leader has proposed
@@ -238,7 +249,8 @@ class Server : private ServerState {
   std::uint64_t open_reads() const { return reads_.size(); }
   // Proposes to compact the log through `last` (0: all that is applied but the last entry). Nothing
   // happens if it is compacted already. Errors: kInvalidArgument if `last` is not applied here.
-  // The answer has no ticket.
+  // The answer has no ticket. In figure 2 any node compacts all that it has applied, at its next
+  // maintain().
   Result<ErrorKind> compact(raft::Index last);
   // Proposes a membership change (thesis chapter 4). `first_version` selects the V1 entry. Errors:
   // kInvalidArgument if the change does not fit a V1 entry. It produces no Answer.
@@ -253,6 +265,7 @@ class Server : private ServerState {
   // Changes the settings of a running server (see RawNode::reconfigure).
   void reconfigure(const Options& options);
   const ServerOptions& options() const { return options_; }
+  raft::Dialect dialect() const { return dialect_; }
 
   // True if there is anything to write, send or apply.
   bool has_work() const;
@@ -276,7 +289,10 @@ class Server : private ServerState {
   // messages; the core gets MsgSnap when the last chunk is verified.
   void receive(const SnapshotChunk& chunk);
   void receive(const ChunkReply& reply);
-  bool has_chunk() const { return halted_.empty() && receiver_.has_chunk(); }
+  bool has_chunk() const {
+    // Figure 2 stores the chunk's term before it answers.
+    return halted_.empty() && receiver_.has_chunk() && (etcd() || !node_->has_ready());
+  }
   // Puts the oldest chunk that has arrived on the disk, in one transaction. Errors as above.
   Result<Round> stage_chunk();
   std::vector<ChunkPtr> take_chunks() { return sender_.take_chunks(); }
@@ -329,6 +345,7 @@ class Server : private ServerState {
  private:
   Server(ServerState state, std::unique_ptr<Core> node, std::unique_ptr<Store> store);
 
+  void take_options(const Options& options);
   // Reports the rules of the state machine for an entry that it has just applied. `rows` and
   // `sessions` are the sizes of those lists in `write` before the entry.
   void report_effects(const Command& command, raft::Index index, const ApplyWrite& write,
@@ -345,6 +362,8 @@ class Server : private ServerState {
 
   // True if this deliberate mistake is switched on (raft/mistakes.h).
   bool wrong(Mistake mistake) const { return mistakes_.has(mistake); }
+  bool etcd() const { return dialect_ == raft::Dialect::kEtcd; }
+  bool figure_2() const { return dialect_ == raft::Dialect::kFigure2; }
   // Only mistakes call these two.
   Status write_vote_first(const LogWrite& write);
   void refuse_from(raft::Index index);
@@ -378,6 +397,7 @@ class Server : private ServerState {
   void watch_disk();
   void measure_others();
   // kv/server_snapshot.cc
+  void hear(const SnapshotChunk& chunk);
   void start_transfers(std::vector<raft::Message>& messages);
   void report_transfers();
   void pump_transfers();
@@ -391,6 +411,7 @@ class Server : private ServerState {
   // Log GC (kv/log_gc.cc).
   void forget_dropped_compaction();
   void collect_log();
+  raft::Index index_to_propose(std::uint64_t count) const;
   ErrorKind propose_compaction(raft::Index last);
   // True if every entry in (after, through] only asks for a compaction.
   bool only_compactions(raft::Index after, raft::Index through) const;
@@ -398,6 +419,10 @@ class Server : private ServerState {
   void count_log_bytes();
   // The store has dropped its log up to this entry, of this term.
   void log_compacted(raft::Index through, raft::Term term);
+  // The snapshots of figure 2 (kv/server_saving.cc).
+  void note_unsaved(const ApplyWrite& write);
+  bool snapshot_is_due() const;
+  Status save_snapshot();
   // Writes `unwritten_log_`. If the disk is full, it keeps waiting, and `round.wrote` stays false.
   Status write_waiting(Round& round);
   Status write_term_alone();

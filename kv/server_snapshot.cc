@@ -50,6 +50,14 @@ void Server::pump_transfers() {
 
 void Server::receive(const ChunkReply& reply) {
   if (!halted_.empty()) return;
+  // A higher term counts in any reply.
+  if (figure_2() && reply.term > node_->term()) {
+    (void)node_->step({.type = raft::MessageType::kAppendReply,
+                       .to = reply.to,
+                       .from = reply.from,
+                       .term = reply.term,
+                       .reject = true});
+  }
   if (asks(Rule::kChunkReplyAtFollower, node_->role() != raft::Role::kLeader)) return;
   does(Rule::kSendsMoreChunks);
   sender_.received(reply);
@@ -67,8 +75,22 @@ std::vector<Note> Server::take_notes() {
 
 // ---------------------------------------------------------------- receiving
 
+// In figure 13 each chunk is a call of its own, so the core takes its term and resets its timer.
+void Server::hear(const SnapshotChunk& chunk) {
+  if (chunk.term < node_->term() || chunk.checksum != checksum_of(chunk)) return;
+  (void)node_->step({.type = raft::MessageType::kSnapshot,
+                     .to = chunk.to,
+                     .from = chunk.from,
+                     .term = chunk.term,
+                     .snapshot = chunk.snapshot,
+                     .context = raft::Context(raft::kNotDone)});
+  // Step 6: a node that keeps its log still drops the entries that the snapshot covers.
+  compact_goal_ = std::max(compact_goal_, chunk.snapshot->index);
+}
+
 void Server::receive(const SnapshotChunk& chunk) {
   if (!halted_.empty()) return;
+  if (figure_2()) hear(chunk);
   if (std::optional<ChunkAnswer> answer = receiver_.receive(as_receiver(), chunk)) {
     if (!replaces_waiting_answer(*answer)) answer_when_durable(*std::move(answer), false);
     finish_rounds();
@@ -111,6 +133,7 @@ Status Server::take_over_installed(const SnapshotWrite& write) {
   RAFT_TRY_ASSIGN(Rows rows, store_->load_rows());
   RAFT_TRY_ASSIGN(Sessions sessions, store_->load_sessions());
   machine_ = StateMachine(std::move(rows), std::move(sessions));
+  unsaved_.reset();
   applied_ = write.index;
   // Entries that the snapshot covers need not be applied.
   std::erase_if(to_apply_,

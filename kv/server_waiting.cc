@@ -68,8 +68,9 @@ void Server::watch_disk() {
   if (wrong(Mistake::kStalledLeaderStays)) return;
   const bool waiting = !outstanding_.empty() && !disk_is_full_;
   ticks_waiting_for_disk_ = waiting ? ticks_waiting_for_disk_ + 1 : 0;
-  // A program of the user's own decides for itself.
-  if (!waiting || node_->role() != raft::Role::kLeader || node_->built_in() == nullptr) {
+  // A program of the user's own decides for itself, and figure 2 has no such rule.
+  const bool makes_way = etcd() && node_->built_in() != nullptr;
+  if (!waiting || node_->role() != raft::Role::kLeader || !makes_way) {
     if (pace_.ticks > 0) pace_ = {};
     return;
   }

@@ -12,8 +12,6 @@ namespace {
 // How much of the state is read per tick, and per call, while a snapshot is made.
 constexpr std::uint64_t kMakeBytesPerTick = 4 << 20;
 constexpr std::uint64_t kMakePiece = 64 << 10;
-// Ticks without an acknowledgement after which a chunk goes out again.
-constexpr std::uint64_t kResendTicks = 5;
 // A snapshot that nobody asks for is kept for at least so many ticks.
 constexpr std::uint64_t kKeepTicks = 20;
 constexpr std::uint64_t kRetryTicks = 10;
@@ -135,7 +133,7 @@ bool SnapshotSender::send_next(raft::NodeId to, Transfer& transfer) {
   // Skip chunks that the receiver has stored in an earlier transfer of the same snapshot.
   if ((*chunk)->number <= transfer.through) return true;
   budget_ -= std::min<std::uint64_t>(budget_, (*chunk)->data.size());
-  transfer.out[(*chunk)->number] = {*chunk, now_ + kResendTicks};
+  transfer.out[(*chunk)->number] = {*chunk, now_ + resend_ticks_};
   chunks_.push_back(*std::move(chunk));
   return true;
 }
@@ -213,7 +211,7 @@ void SnapshotSender::send_paced(const SnapshotLimits& limits) {
       }
       if (again != 0) budget_ -= bytes;
       transfer.turn = ++turns_;
-      transfer.awaits_until = now_ + kResendTicks;
+      transfer.awaits_until = now_ + resend_ticks_;
     }
     if (again != 0) {
       send_again(transfer, again);
@@ -228,7 +226,7 @@ std::uint64_t SnapshotSender::due_again(const Transfer& transfer) const {
     if (sent.again <= now_) return number;
   }
   // All chunks are stored, but the install is not confirmed. That reply may be lost, so ask again.
-  const bool silent = now_ - std::max(transfer.heard, transfer.asked) >= kResendTicks;
+  const bool silent = now_ - std::max(transfer.heard, transfer.asked) >= resend_ticks_;
   return transfer.out.empty() && transfer.last && silent ? transfer.last->number : 0;
 }
 
@@ -238,7 +236,7 @@ void SnapshotSender::send_again(Transfer& transfer, std::uint64_t number) {
     return chunks_.push_back(transfer.last);
   }
   Sent& sent = transfer.out.at(number);
-  sent.again = now_ + kResendTicks;
+  sent.again = now_ + resend_ticks_;
   chunks_.push_back(sent.chunk);
 }
 

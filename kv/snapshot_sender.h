@@ -3,6 +3,7 @@
 // rest is read from a frozen view of the disk (StateView in kv/store.h).
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -43,6 +44,10 @@ struct TransferStatus {
 class SnapshotSender {
  public:
   void set_mistakes(const raft::MistakeSet& mistakes) { mistakes_ = mistakes; }
+  // Sends an unanswered chunk again after at most so many ticks, and at least one.
+  void resend_within(std::uint64_t ticks) {
+    resend_ticks_ = std::clamp<std::uint64_t>(ticks, 1, kResendTicks);
+  }
   // make() starts a snapshot of the view that `freeze` returns. It does nothing while one is being
   // made, or shortly after a failure.
   using Freeze = std::function<Result<std::unique_ptr<StateView>>()>;
@@ -68,6 +73,8 @@ class SnapshotSender {
   std::optional<raft::Index> needed_from() const;
   std::vector<TransferStatus> transfers() const;
   bool making() const { return maker_.has_value(); }
+  // True from make() until the core has sent that snapshot, or has not asked for it in time.
+  bool is_about_to_send() const { return maker_ || (made_ && !made_->sent); }
   bool idle() const {
     const bool retries = now_ < next_try_ && !wrong(Mistake::kFailedSnapshotStopsClock);
     return !maker_ && !made_ && transfers_.empty() && behind_.empty() && !retries;
@@ -84,6 +91,9 @@ class SnapshotSender {
   const std::string& damage() const { return damage_; }
 
  private:
+  // Ticks without an acknowledgement after which a chunk goes out again.
+  static constexpr std::uint64_t kResendTicks = 5;
+
   struct Maker {
     OwnedView view;
     StreamInfo info;
@@ -150,6 +160,7 @@ class SnapshotSender {
   std::uint64_t now_ = 0;       // own ticks
   std::uint64_t next_try_ = 0;  // tick before which nothing is made
   std::uint64_t next_number_ = 1;
+  std::uint64_t resend_ticks_ = kResendTicks;
   raft::MistakeSet mistakes_;
   bool paces_ = false;        // there is a rate, so only send_paced() sends chunks
   std::uint64_t budget_ = 0;  // bytes that the rate still allows

@@ -46,6 +46,7 @@ enum class Rule : std::uint8_t {
   kLogTooLong,        // how many applied entries the log has, and the last index to drop
   kCompacts,          // the last index to drop, and the one that the compaction names
   kDropsKeptEntries,  // the same two
+  kSavesSnapshot,     // its index; only in figure 2
   kDeletesRows,       // how many rows of compacted entries are left
   kDropsChunks,
   // --- Snapshots

@@ -17,6 +17,14 @@ inline constexpr std::uint64_t kNoLimit = UINT64_MAX;
 // needs check_quorum, and is correct only while clocks drift little.
 enum class ReadMode : std::uint8_t { kSafe, kLease };
 
+// Which Raft a cluster runs. All members must agree, for as long as their disks last.
+//   kEtcd:    the Raft of etcd and TinyKV.
+//   kFigure2: figures 2 and 13 of the paper, and no more. It has no changes of members, transfers,
+//             pre-vote, check-quorum or read indexes (docs/raft.md).
+// In the files that Step shows, a line of only one dialect is a statement that begins with
+// `if (etcd()` or `if (figure_2()` and has no `else`. Step folds those of the other dialect.
+enum class Dialect : std::uint8_t { kEtcd, kFigure2 };
+
 struct Config {
   NodeId id;  // not 0
   // A follower starts an election after this many ticks without a message from the leader. Each
@@ -107,6 +115,8 @@ struct Config {
   bool log_was_validated = true;
   // The election timeout is always election_tick. This shows why paper 5.2 draws it at random.
   bool equal_timeouts = false;
+  // kFigure2 always answers old terms, and its votes carry no commit index. reconfigure() keeps it.
+  Dialect dialect = Dialect::kEtcd;
 };
 
 }  // namespace raft

@@ -130,6 +130,11 @@ inline constexpr std::string_view kLostEntries = "LostEntries";
 // voter's term, but says nothing about an election in that term.
 inline constexpr std::string_view kOlderRequest = "OlderRequest";
 
+// The context of a kSnapshot message that stands for one chunk: figure 13's `done` is false. The
+// receiver takes its term and resets its election timer, but installs nothing. Only
+// Dialect::kFigure2 knows it.
+inline constexpr std::string_view kNotDone = "NotDone";
+
 // True for replies, which only members may send.
 bool is_reply(MessageType type);
 // True for messages that a node sends only to itself or its storage. step() refuses them.

@@ -35,7 +35,7 @@ void Inflights::clear() {
 }
 
 void Progress::reset_state(ProgressState new_state) {
-  paused = false;
+  paused = repeats = false;
   pending_snapshot = {};
   state = new_state;
   inflights.clear();
@@ -79,6 +79,14 @@ bool Progress::maybe_decrease_to(Index rejected, Index probe_at) {
     paused = false;
   }
   sent_commit = std::min(sent_commit, previous_index(next));
+  return true;
+}
+
+bool Progress::decrement(Index rejected, Index probe_at) {
+  const bool current = state == ProgressState::kProbe && next_index(rejected) == next;
+  if (!current || rejected.value == 0) return false;
+  next = std::min(rejected, next_index(probe_at));
+  paused = repeats = false;
   return true;
 }
 

@@ -11,6 +11,7 @@ namespace raft {
 
 // How the leader sends to a follower, as in etcd. In kProbe it sends one append per heartbeat. In
 // kReplicate it pipelines appends. In kSnapshot it waits until the snapshot has arrived.
+// Dialect::kFigure2 never uses kReplicate for a follower.
 enum class ProgressState : std::uint8_t { kProbe, kReplicate, kSnapshot };
 
 // The limits Config::max_inflight_messages and max_inflight_bytes, for one follower.
@@ -47,7 +48,8 @@ struct Inflights {
 struct Progress {
   // The highest index that the follower is known to have. It falls only if its disk loses entries.
   Index match;
-  // Next entry to send. Invariant: match < next. Entries in (match, next) are in flight.
+  // Next entry to send. Entries in (match, next) are in flight. It is above `match`, except after
+  // decrement().
   Index next{1};
   ProgressState state = ProgressState::kProbe;
   Index pending_snapshot;        // the index of the snapshot in flight, or 0
@@ -60,6 +62,7 @@ struct Progress {
   // `owed_empty`, it sends one even without entries, to probe or to pass on a new commit index.
   bool owed = false;
   bool owed_empty = false;
+  bool repeats = false;  // only in figure 2: the last append with entries is still unanswered
   // The highest commit index that the leader has sent to the follower.
   Index sent_commit;
   Inflights inflights;
@@ -77,6 +80,9 @@ struct Progress {
   // highest index where the logs may match. Returns false if the refusal is stale, which means
   // rejected != next - 1 in kProbe, and rejected <= match in kReplicate.
   bool maybe_decrease_to(Index rejected, Index probe_at);
+  // The same as in figure 2, where `match` is no floor. So a follower that has lost its disk gets
+  // its entries again.
+  bool decrement(Index rejected, Index probe_at);
   // Records that the leader sent an append with `entries` entries and `bytes` bytes of commands.
   void sent_entries(std::uint64_t entries, std::uint64_t bytes, const InflightLimits& limits);
   // True if sending `commit` to the follower could raise its commit index.

@@ -14,6 +14,7 @@ Raft::Raft(const Config& config, RaftLog log, ConfState members, const HardState
       term_(hard_state.term),
       vote_(hard_state.vote),
       applied_at_start_(applied) {
+  follow_dialect();
   log_.set_apply_unstable(config_.apply_unstable);
   log_.set_mistakes(config_.mistakes);
   load_members(std::move(members));
@@ -21,7 +22,7 @@ Raft::Raft(const Config& config, RaftLog log, ConfState members, const HardState
   durable_term_ = term_;
   reset(term_);
   told_soft_state_ = {leader_, role_};
-  told_hard_state_ = {term_, vote_, log_.committed()};
+  told_hard_state_ = this->hard_state();
   commit_older_change();
 }
 
@@ -31,11 +32,19 @@ Raft::Raft(const Raft& other, const Storage& storage, Observer* observer) : Raft
   watcher_ = nullptr;
 }
 
+void Raft::follow_dialect() {
+  if (etcd()) return;
+  config_.answer_old_terms = true;
+  config_.votes_carry_commit = config_.pre_vote = config_.check_quorum = false;
+}
+
 void Raft::reconfigure(const Config& config) {
   const Config before = std::exchange(config_, config);
   config_.id = before.id;
   config_.applied = before.applied;
   config_.rng = before.rng;
+  config_.dialect = before.dialect;
+  follow_dialect();
   log_.set_apply_unstable(config_.apply_unstable);
   log_.set_mistakes(config_.mistakes);
   const bool other_timeout = config_.election_tick != before.election_tick;
@@ -89,6 +98,8 @@ bool Raft::waits_for_sync(MessageType type) const {
     case MessageType::kPreVoteReply:
       return true;
     case MessageType::kHeartbeatReply:
+      // It answers an AppendEntries, so it confirms entries.
+      if (figure_2()) return true;
       // The leader's lease depends on this reply, so the term must be durable first. A node that
       // restarts in an older term would not know about the lease.
       return owes_lease() && term_ != durable_term_;
@@ -183,10 +194,13 @@ void Raft::tick_as_leader() {
   }
   if (asks(Rule::kHeartbeatDue, heartbeat_elapsed_ >= config_.heartbeat_tick, heartbeat_elapsed_)) {
     heartbeat_elapsed_ = 0;
-    // A lease counts from the heartbeat that a reply names, so no two may have the same number.
-    bool numbered = lease_from_answers();
-    if (wrong(Mistake::kHeartbeatsShareNumber)) numbered = false;
-    broadcast_heartbeat(numbered ? reads_.next_number() : reads_.newest());
+    if (figure_2()) return repeat_appends();
+    if (etcd()) {
+      // A lease counts from the heartbeat that a reply names, so no two may have the same number.
+      bool numbered = lease_from_answers();
+      if (wrong(Mistake::kHeartbeatsShareNumber)) numbered = false;
+      broadcast_heartbeat(numbered ? reads_.next_number() : reads_.newest());
+    }
   }
   if (ticks_ == may_commit_at_ && maybe_commit()) {
     release_held_reads();

@@ -118,6 +118,9 @@ class Raft {
   // True if this deliberate mistake is switched on (mistakes.h).
   bool wrong(Mistake mistake) const { return config_.mistakes.has(mistake); }
 
+  bool etcd() const { return config_.dialect == Dialect::kEtcd; }
+  bool figure_2() const { return config_.dialect == Dialect::kFigure2; }
+
   Reports report() const;  // reports.h
   // These two mark a rule, so that Step can show it (rule_check.h). asks() returns `answer`.
   bool asks(Rule rule, bool answer, Subject subject = {}) const {
@@ -130,6 +133,9 @@ class Raft {
 
   // --- raft.cc
   void halt(const char* reason);
+  void follow_dialect();
+  // The part of the state that the caller stores.
+  HardState hard_state() const { return {term_, vote_, etcd() ? log_.committed() : Index{}}; }
   // Queues a message. Fills in the sender and the term if they are missing.
   void send(Message&& message);
   std::vector<Message>& outbox_of(MessageType type, NodeId to);
@@ -208,6 +214,8 @@ class Raft {
   bool hold_commit(Index majority, Reason reason);
   void handle_reply(const Message& reply);
   void handle_append_reply(const Message& message, Progress& peer);
+  void go_on_with(NodeId follower, Progress& peer, Index acked);
+  void pipeline_after(const Message& message, Progress& peer, bool news);
   void handle_append_refusal(const Message& message, Progress& peer);
   void handle_heartbeat_reply(const Message& message, Progress& peer);
 
@@ -217,6 +225,7 @@ class Raft {
     return {peer.window == 0 ? most : std::min(peer.window, most), config_.max_inflight_bytes};
   }
   void broadcast_append();
+  void repeat_appends();
   void owe_append(NodeId to, Progress& peer, bool even_if_empty);
   // True if send_append() has something to send, including a snapshot that is not ready yet.
   bool append_sendable(const Progress& peer, bool even_if_empty) const;

@@ -85,8 +85,10 @@ const char* Raft::fault_of(const Message& message) const {
   if (!is_stretch_of_log(message)) {
     return "has entries that are not a stretch of a log that ends in its term";
   }
-  if (message.type == MessageType::kAppendReply && message.term == term_ &&
-      role_ == Role::kLeader && !message.reject && message.index > log_.last_index()) {
+  const bool acknowledges = message.type == MessageType::kAppendReply ||
+                            (figure_2() && message.type == MessageType::kHeartbeatReply);
+  if (acknowledges && message.term == term_ && role_ == Role::kLeader && !message.reject &&
+      message.index > log_.last_index()) {
     return "acknowledges entries beyond the leader's log";
   }
   return nullptr;

@@ -95,10 +95,10 @@ void Raft::become_leader() {
   // whole log is applied.
   pending_change_ = log_.last_index();
   if (wrong(Mistake::kChangeBeforeOwnCommit)) pending_change_ = {};
+  does(Rule::kTakesOffice);
   // Append an empty entry. A leader counts replicas only for entries of its own term. Committing
   // this entry commits all earlier ones too (paper section 8, thesis section 6.4).
-  does(Rule::kTakesOffice);
-  append_own(EntryType::kNormal, {});
+  if (etcd()) append_own(EntryType::kNormal, {});
   report().became_leader();
   broadcast_append();
 }
@@ -186,11 +186,13 @@ void Raft::handle_vote_request(const Message& request) {
   grant_vote(request);
 }
 
-// A node gives one vote per term, and none while it knows a leader. A pre-vote for a later term
-// binds it to nothing.
+// A node gives one vote per term.
 bool Raft::is_free_to_vote(const Message& request) const {
-  if (request.type == MessageType::kPreVote && request.term > term_) return true;
-  return vote_ == request.from || (vote_ == kNoNode && leader_ == kNoNode);
+  // A pre-vote for a later term binds it to nothing.
+  if (etcd() && request.type == MessageType::kPreVote && request.term > term_) return true;
+  // It gives no new vote while it knows a leader.
+  if (etcd() && vote_ == kNoNode && leader_ != kNoNode) return false;
+  return vote_ == kNoNode || vote_ == request.from;
 }
 
 void Raft::grant_vote(const Message& request) {
@@ -261,7 +263,7 @@ void Raft::handle_vote_reply(const Message& message) {
   if (asks(Rule::kMajorityGranted, result == VoteResult::kWon, message)) {
     return pre ? start_campaign(Campaign::kElection, Reason::kWonElection) : become_leader();
   }
-  if (asks(Rule::kMajorityRefused, result == VoteResult::kLost, message)) {
+  if (etcd() && asks(Rule::kMajorityRefused, result == VoteResult::kLost, message)) {
     // Stay in this term and wait for a leader or for the next election timeout.
     become_follower(term_, kNoNode, Reason::kLostElection, kNoNode);
   }

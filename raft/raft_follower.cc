@@ -33,7 +33,11 @@ void Raft::handle_leaders_request(const Message& request) {
   }
   follow(request);
   if (request.type == MessageType::kAppend) return handle_append(request);
-  if (request.type == MessageType::kHeartbeat) return handle_heartbeat(request);
+  // A heartbeat is an AppendEntries without entries.
+  if (figure_2() && request.type == MessageType::kHeartbeat) return handle_append(request);
+  if (etcd() && request.type == MessageType::kHeartbeat) return handle_heartbeat(request);
+  // Each chunk of a snapshot is a sign of life (section 7).
+  if (figure_2() && request.context == kNotDone) return;
   handle_snapshot(request);
 }
 
@@ -58,8 +62,10 @@ void Raft::follow(const Message& message) {
 // and prevLogTerm.
 void Raft::handle_append(const Message& append) {
   // 1. check_term() has turned away an append of an older term.
-  // As in etcd: committed entries always match, and the log may have compacted them.
-  const bool below_commit = append.index < log_.held_commit();
+  // A compacted entry is committed, so it matches.
+  bool below_commit = next_index(append.index) < log_.first_index();
+  // As in etcd: compare no committed entry at all.
+  if (etcd()) below_commit = append.index < log_.held_commit();
   if (asks(Rule::kBelowCommit, below_commit, append)) return accept_committed(append);
   // 2. Refuse if the log has no entry at prevLogIndex whose term is prevLogTerm.
   const bool differs = !log_.matches(append.index, append.log_term);
@@ -123,6 +129,8 @@ void Raft::acknowledge(NodeId leader, Index index) {
 }
 
 void Raft::acknowledge(const Message& append, Index index) {
+  if (figure_2() && append.type == MessageType::kHeartbeat)
+    return send({.type = MessageType::kHeartbeatReply, .to = append.from, .index = index});
   if (append.commit < log_.committed() && leader_may_miss_change(append)) [[unlikely]]
     return send(
         with_commit({.type = MessageType::kAppendReply, .to = append.from, .index = index}));

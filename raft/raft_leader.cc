@@ -159,7 +159,8 @@ void Raft::handle_reply(const Message& reply) {
   Progress* peer = find_progress(progress_, reply.from);
   if (peer == nullptr) return;  // the leader has removed itself
   peer->recently_active = true;
-  if (reply.type == MessageType::kHeartbeatReply) return handle_heartbeat_reply(reply, *peer);
+  if (etcd() && reply.type == MessageType::kHeartbeatReply)
+    return handle_heartbeat_reply(reply, *peer);
   if (reply.reject) return handle_append_refusal(reply, *peer);
   handle_append_reply(reply, *peer);
 }
@@ -173,12 +174,37 @@ void Raft::handle_append_reply(const Message& message, Progress& peer) {
   if (wrong(Mistake::kMatchMayFall)) peer.match = std::min(peer.match, acked);
   const bool news =
       asks(Rule::kMatchRises, acked > peer.match, message) && peer.maybe_update(acked);
+  if (news && message.from != config_.id) report().match_raised(message.from, peer);
+  if (figure_2()) {
+    if (news) maybe_commit();
+    return go_on_with(message.from, peer, acked);
+  }
+  if (etcd()) return pipeline_after(message, peer, news);
+}
+
+// Figure 2: after a success, nextIndex follows the confirmed entries, and the rest are sent.
+void Raft::go_on_with(NodeId follower, Progress& peer, Index acked) {
+  if (follower == config_.id) return;
+  if (peer.state == ProgressState::kSnapshot) {
+    if (next_index(peer.match) < log_.first_index()) return;
+    report().snapshot_recovered(follower, peer);
+    peer.become_probe();
+  }
+  if (acked >= peer.next) {
+    peer.next = next_index(acked);
+    peer.paused = false;
+  }
+  if (!peer.paused) peer.repeats = false;
+  owe_append(follower, peer, false);
+}
+
+// etcd's flow control after an acknowledgement. `news` is true if that has raised the match index.
+void Raft::pipeline_after(const Message& message, Progress& peer, bool news) {
   // Ignore a reply that does not raise the match index, unless it answers a probe.
   if (!news && !(peer.state == ProgressState::kProbe && peer.match == message.index)) {
     if (message.from != config_.id) report().reply_ignored(message);
     return;
   }
-  if (news && message.from != config_.id) report().match_raised(message.from, peer);
   switch (peer.state) {
     case ProgressState::kProbe:
       peer.become_replicate();
@@ -232,12 +258,15 @@ void Raft::handle_append_refusal(const Message& message, Progress& peer) {
     // Skip back over the leader's entries whose term is higher than the term in the hint.
     probe_at = log_.find_conflict_by_term(message.reject_hint, message.log_term).first;
   }
-  if (asks(Rule::kRefusalOutdated, !peer.maybe_decrease_to(message.index, probe_at), message)) {
+  bool lowered = false;
+  if (figure_2()) lowered = peer.decrement(message.index, probe_at);
+  if (etcd()) lowered = peer.maybe_decrease_to(message.index, probe_at);
+  if (asks(Rule::kRefusalOutdated, !lowered, message)) {
     report().refusal_ignored(message);
     return;
   }
   report().next_lowered(message.from, peer);
-  if (peer.state == ProgressState::kReplicate) {
+  if (etcd() && peer.state == ProgressState::kReplicate) {
     peer.become_probe();
     if (config_.narrow_on_refusal) peer.window = 1;
   }

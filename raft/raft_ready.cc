@@ -17,7 +17,7 @@ bool Raft::has_ready() const {
     return true;
   }
   if (told_soft_state_ != SoftState{leader_, role_}) return true;
-  if (told_hard_state_ != HardState{term_, vote_, log_.committed()}) return true;
+  if (told_hard_state_ != hard_state()) return true;
   return role_ == Role::kLeader && append_due();
 }
 
@@ -46,7 +46,7 @@ void Raft::ready(Ready& out) {
     told_soft_state_ = soft;
   }
   bool stores_vote = false;
-  if (const HardState hard{term_, vote_, log_.committed()}; hard != told_hard_state_) {
+  if (const HardState hard = hard_state(); hard != told_hard_state_) {
     out.hard_state = hard;
     // Mistake: leave the vote out, so that a restart forgets it.
     if (wrong(Mistake::kVoteNotStored)) out.hard_state->vote = kNoNode;

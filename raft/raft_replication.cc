@@ -1,16 +1,31 @@
 // How a leader's entries and snapshots get to its followers (paper section 5.3 and 7; flow control
 // as in etcd).
+#include <algorithm>
 #include <utility>
 
 #include "raft/raft.h"
 #include "raft/reports.h"
 
 namespace raft {
+namespace {
+
+constexpr std::uint64_t kMostRepeatedBytes = 512;
+
+}  // namespace
 
 void Raft::broadcast_append() {
   for (auto& [id, peer] : progress_) {
     if (id != config_.id) owe_append(id, peer, true);
   }
+}
+
+// Figure 2's heartbeat: each follower gets an AppendEntries from its nextIndex on, even if the last
+// one is still unanswered.
+void Raft::repeat_appends() {
+  for (auto& [id, peer] : progress_) {
+    if (std::exchange(peer.paused, false)) peer.repeats = true;
+  }
+  broadcast_append();
 }
 
 // Marks that the follower should get an append. The next Ready sends it, so all proposals until
@@ -42,8 +57,8 @@ void Raft::flush_appends() {
 
 bool Raft::append_sendable(const Progress& peer, bool even_if_empty) const {
   if (peer.is_paused()) return false;
-  // The follower needs a snapshot. Send one only if the follower has answered recently.
-  if (!log_.knows_term(previous_index(peer.next))) return peer.recently_active;
+  // The follower needs a snapshot. etcd sends one only if the follower has answered recently.
+  if (!log_.knows_term(previous_index(peer.next))) return peer.recently_active || figure_2();
   // At the in-flight limit, send only empty appends. They reveal whether earlier ones were lost.
   const bool full =
       peer.state == ProgressState::kReplicate && peer.inflights.full(inflight_limits(peer));
@@ -63,9 +78,12 @@ bool Raft::send_append(NodeId to, Progress& peer, bool even_if_empty) {
                  .commit = log_.committed()};
   const bool may_carry =
       peer.state != ProgressState::kReplicate || !peer.inflights.full(inflight_limits(peer));
-  if (may_carry && peer.next <= log_.last_index()) {
-    append.entries = log_.entries(peer.next, config_.max_size_per_message);
-  }
+  std::uint64_t most_bytes = config_.max_size_per_message;
+  // A follower that is down must not cost all its missing entries at every heartbeat.
+  if (figure_2() && peer.repeats) most_bytes = std::min(most_bytes, kMostRepeatedBytes);
+  if (may_carry && peer.next <= log_.last_index())
+    append.entries = log_.entries(peer.next, most_bytes);
+  if (figure_2() && append.entries.empty()) append.type = MessageType::kHeartbeat;
   std::uint64_t bytes = 0;
   for (const EntryPtr& entry : append.entries) bytes += entry->data.size();
   peer.sent_entries(append.entries.size(), bytes, inflight_limits(peer));
@@ -76,7 +94,7 @@ bool Raft::send_append(NodeId to, Progress& peer, bool even_if_empty) {
 
 // Sends a snapshot, because the entries that the follower needs are compacted.
 bool Raft::send_snapshot(NodeId to, Progress& peer) {
-  if (!peer.recently_active) return false;
+  if (etcd() && !peer.recently_active) return false;
   Result<SnapshotPtr> snapshot = log_.storage().snapshot();
   if (!snapshot && snapshot.error().code != Code::kUnavailable) {
     halt("the disk cannot read the snapshot");

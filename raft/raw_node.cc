@@ -1,11 +1,21 @@
 #include "raft/raw_node.h"
 
+#include <string>
 #include <utility>
 
 #include "raft/conduct.h"
 #include "raft/raft.h"
 
 namespace raft {
+namespace {
+
+// Errors: kInvalidArgument in Dialect::kFigure2. `what` is a plural.
+Status needs_etcd(const Config& config, const char* what) {
+  if (config.dialect == Dialect::kEtcd) return ok();
+  return Error{Code::kInvalidArgument, std::string("the dialect figure-2 has no ") + what};
+}
+
+}  // namespace
 
 RawNode::RawNode(std::unique_ptr<Raft> raft) : raft_(std::move(raft)) {}
 RawNode::RawNode(RawNode&&) noexcept = default;
@@ -28,6 +38,8 @@ Result<RawNode> RawNode::create(Config config, const Storage& storage, Observer*
   if (config.read_mode == ReadMode::kLease && !config.check_quorum) {
     return Error{Code::kInvalidArgument, "lease reads need check_quorum"};
   }
+  if (config.pre_vote || config.check_quorum)
+    RAFT_TRY(needs_etcd(config, "pre-votes or checks of the quorum"));
   if (config.max_inflight_bytes > 0 && config.max_inflight_bytes < config.max_size_per_message) {
     return Error{Code::kInvalidArgument,
                  "max_inflight_bytes must not be below max_size_per_message"};
@@ -53,16 +65,24 @@ Status RawNode::propose(std::string data) {
   return raft_->propose(EntryType::kNormal, std::move(data));
 }
 Status RawNode::propose_conf_change(const ConfChange& change, bool first_version) {
+  RAFT_TRY(needs_etcd(raft_->config(), "changes of members"));
   return raft_->propose_conf_change(change, first_version);
 }
 Result<ConfState> RawNode::apply_conf_change(const ConfChange& change) {
   return raft_->apply_conf_change(change);
 }
 Status RawNode::read_index(std::string context, std::optional<ReadMode> mode) {
+  RAFT_TRY(needs_etcd(raft_->config(), "read indexes"));
   return raft_->read_index(std::move(context), mode);
 }
-Status RawNode::transfer_leader(NodeId to) { return raft_->transfer_leader(to); }
-Status RawNode::forget_leader() { return raft_->forget_leader(); }
+Status RawNode::transfer_leader(NodeId to) {
+  RAFT_TRY(needs_etcd(raft_->config(), "transfers"));
+  return raft_->transfer_leader(to);
+}
+Status RawNode::forget_leader() {
+  RAFT_TRY(needs_etcd(raft_->config(), "ways to forget a leader"));
+  return raft_->forget_leader();
+}
 void RawNode::step_own(const Message& message) { raft_->step_own(message); }
 void RawNode::report_unreachable(NodeId peer) { raft_->report_unreachable(peer); }
 void RawNode::report_snapshot(NodeId peer, bool delivered) {

@@ -72,8 +72,9 @@ class NodeStore : public kv::Store, private StoreState {
     JournalMode journal_mode = JournalMode::kTruncate;
     // Mistake rot-truncates: a damaged entry is taken for the end of the log.
     bool rot_truncates = false;
-    SqlWatcher* watcher = nullptr;  // see watch()
-    raft::MistakeSet mistakes{};    // the store heeds only its retired bugs
+    SqlWatcher* watcher = nullptr;                 // see watch()
+    raft::MistakeSet mistakes{};                   // the store heeds only its retired bugs
+    raft::Dialect dialect = raft::Dialect::kEtcd;  // create() marks the database with it
   };
 
   // Formats the disk for a new node with this configuration, an empty log and term 0. Everything is

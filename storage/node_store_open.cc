@@ -218,9 +218,11 @@ Result<std::unique_ptr<NodeStore>> NodeStore::created(std::unique_ptr<NodeStore>
   store->begin_on_disk();
   RAFT_TRY(store->connect(true));
   Connection& connection = store->database_->connection;
+  const bool is_figure_2 = store->options_.dialect == raft::Dialect::kFigure2;
+  const std::uint64_t version = is_figure_2 ? kFigure2SchemaVersion : kPlainSchemaVersion;
   // One transaction: a crash leaves an empty file or a whole database.
   std::string sql = "BEGIN IMMEDIATE; PRAGMA application_id=" + std::to_string(kApplicationId) +
-                    "; PRAGMA user_version=" + std::to_string(kPlainSchemaVersion) + ";";
+                    "; PRAGMA user_version=" + std::to_string(version) + ";";
   for (const Table& table : tables()) sql += std::string(table.sql) + ";";
   const auto format = [&]() -> Status {
     // Only here: where a commit deletes the journal, the directory must be durable too, or the

@@ -41,12 +41,28 @@ Error bad_config(std::string_view text) {
 
 }  // namespace
 
+std::optional<raft::Dialect> dialect_of_database(std::string_view bytes) {
+  // SQLite's header has both as four bytes, the highest first.
+  constexpr std::size_t kUserVersionAt = 60, kApplicationIdAt = 68, kHeaderBytes = 100;
+  if (bytes.size() < kHeaderBytes) return std::nullopt;
+  const auto number_at = [bytes](std::size_t at) {
+    std::uint64_t number = 0;
+    for (const char byte : bytes.substr(at, 4))
+      number = number << 8U | static_cast<unsigned char>(byte);
+    return number;
+  };
+  const std::uint64_t version = number_at(kUserVersionAt);
+  if (number_at(kApplicationIdAt) != kApplicationId || !check_version(version)) return std::nullopt;
+  return version == kFigure2SchemaVersion ? raft::Dialect::kFigure2 : raft::Dialect::kEtcd;
+}
+
 Status check_version(std::uint64_t version) {
-  if (version == kPlainSchemaVersion || version == kSchemaVersion) return ok();
+  if (version >= kPlainSchemaVersion && version <= kFigure2SchemaVersion) return ok();
   return Error{Code::kVersion,
                "has schema version " + std::to_string(version) + ", this program reads versions " +
-                   std::to_string(kPlainSchemaVersion) + " and " + std::to_string(kSchemaVersion) +
-                   (version > kSchemaVersion ? "; open it with a newer Raftarium" : "")};
+                   std::to_string(kPlainSchemaVersion) + " to " +
+                   std::to_string(kFigure2SchemaVersion) +
+                   (version > kFigure2SchemaVersion ? "; open it with a newer Raftarium" : "")};
 }
 
 std::vector<Table> tables(std::uint64_t version) {

@@ -4,11 +4,13 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "kv/store.h"
+#include "raft/config.h"
 #include "raft/message.h"
 #include "raft/result.h"
 
@@ -19,6 +21,11 @@ inline constexpr std::uint64_t kApplicationId = 0x52414654;  // "RAFT"
 // the user's program first stores bytes of its own.
 inline constexpr std::uint64_t kPlainSchemaVersion = 2;
 inline constexpr std::uint64_t kSchemaVersion = 3;
+// A database of raft::Dialect::kFigure2 has the tables of kPlainSchemaVersion. But `kv` and
+// `sessions` hold the last snapshot, and its commit index is 0.
+inline constexpr std::uint64_t kFigure2SchemaVersion = 4;
+// Reads the version in the header of a database's file. nullopt: it is none of ours.
+std::optional<raft::Dialect> dialect_of_database(std::string_view bytes);
 
 struct Table {
   const char* name;

@@ -109,7 +109,7 @@ function(quick)
   endforeach()
 endfunction()
 
-foreach(folder os raft characters interact storage kv own sim words check lab scenario session small_cases core_check differences lesson progress puzzle fuzz explore drawn story choosing scene explain why claims decisions analysis class_picture step script export room pages ui stored cli commands cores fuzzers library limits npm tidy ui_smoke)
+foreach(folder os raft characters interact storage kv own sim words check lab scenario session small_cases core_check differences lesson progress puzzle fuzz paper explore drawn story choosing scene explain why claims decisions analysis class_picture step script export room pages ui stored cli commands cores fuzzers library limits npm tidy ui_smoke)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()

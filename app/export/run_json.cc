@@ -6,6 +6,7 @@
 #include "app/export/vector_clocks.h"
 #include "app/export/walk.h"
 #include "app/simulation/checks/trace.h"
+#include "app/simulation/cluster/dialect.h"
 #include "app/simulation/session/line.h"
 #include "app/simulation/session/state_json.h"
 #include "app/simulation/session/world.h"
@@ -114,6 +115,8 @@ Result<std::string> run_json(session::Session& session, const Range& range,
                             .add("text", milestone.text));
   }
   json::Object out{{"raftarium", "run"}, {"version", 1}, {"model", recording.config.rules}};
+  if (recording.config.is_figure_2())
+    out.add("dialect", sim::dialect_name(recording.config.dialect()));
   out.add_with_text("seed", recording.config.seed);
   out.add("nodes", recording.config.nodes);
   out.add("title", recording.title);

@@ -48,9 +48,19 @@ Choice restart_all_button(const sim::ClusterView& view) {
 Choice compact_button(const sim::ClusterView& view) {
   const Offer offer = compaction(view);
   if (!offer.possible()) return {"compact", offer.label, offer.why_not};
+  Choice too_early{"compact", offer.label, tr("The log has no old entries. Write something first")};
+  if (view.config.is_figure_2()) {
+    const auto has_old_entries = [](const sim::NodeView& node) {
+      return analysis::is_up(node) && node.applied >= node.first;
+    };
+    if (std::none_of(view.nodes.begin(), view.nodes.end(), has_old_entries)) return too_early;
+    return {"compact",
+            offer.label,
+            tr("Each node takes a snapshot, and drops its applied entries"),
+            {offer.command}};
+  }
   const sim::NodeView& leader = *view.node(view.leader);
-  if (leader.applied <= leader.first && !leader.unknown.applied)
-    return {"compact", offer.label, tr("The log has no old entries. Write something first")};
+  if (leader.applied <= leader.first && !leader.unknown.applied) return too_early;
   return {"compact",
           offer.label,
           tr("{1} proposes to drop all applied entries but the last", node_label(leader.id)),

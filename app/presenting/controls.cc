@@ -280,6 +280,16 @@ Status Controls::State::press_in_sheet(const Context& context, std::string_view 
     context.playing = false;
     return context.lecture != nullptr ? context.lecture->next(false) : switches.reset(session);
   }
+  if (name == kDialectButton && session.cluster().config().program == nullptr) {
+    const raft::Dialect other = other_dialect(session.view());
+    context.playing = false;
+    if (context.lecture != nullptr && !context.lecture->borrows_run())
+      return context.lecture->start_anew(other);
+    if (context.offer_new_run) {
+      context.offer_new_run(other);
+      return ok();
+    }
+  }
   const WhatIf::Act plain = [&session](const sim::Command& one) { return session.act(one); };
   const auto run = [&] {
     return switches.press(session, name, stands, context.act ? context.act : plain);

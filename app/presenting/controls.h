@@ -41,6 +41,8 @@ class Controls {
     Secrets secrets{};            // a lecture knows its own
     WhatIf* what_if = nullptr;    // set it if Watch has the sheet, too
     bool hides_mistakes = false;  // the sheet would show them. A lecture knows that itself
+    // Offers a new run in place of the user's own. A playlist starts its runs by itself.
+    std::function<void(raft::Dialect)> offer_new_run{};
   };
 
   Controls();

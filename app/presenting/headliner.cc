@@ -49,6 +49,8 @@ Headline progress_of_action(const session::RecordedCommand& action, bool is_fres
   const auto& facts = now.run.facts;
   const auto first = std::partition_point(facts.begin(), facts.end(),
                                           [event](const auto& one) { return one.event < event; });
+  // In figure 2, the compaction itself is the news.
+  if (view.config.is_figure_2() && first != facts.end() && first->event == event) return {};
   // An own core may report the new entry only later.
   if ((first != facts.end() && first->event == event) ||
       (view.config.program != nullptr && has_entries_for(*compact, view)))

@@ -287,22 +287,30 @@ Status Lecture::as_one_action(const std::function<Status()>& action) {
 }
 
 Status Lecture::start_healthy() {
+  if (!borrows_run_) return start_anew(stage_.view().config.dialect());
   ++jumps_;
-  if (borrows_run_) {
-    RAFT_TRY(as_one_action([this] { return branch_off_healthy(*venue_->session()); }));
-  } else {
-    arrive();
-    SceneRun run;
-    RAFT_TRY_ASSIGN(run.session, session::Session::start({}));
-    RAFT_TRY(make_healthy(*run.session));
-    RAFT_TRY(venue_->take(std::move(run)));
-    healthy_run_ = venue_->runs();
-    before_actions_.clear();
-  }
+  RAFT_TRY(as_one_action([this] { return branch_off_healthy(*venue_->session()); }));
+  begin_free_play();
+  return ok();
+}
+
+Status Lecture::start_anew(raft::Dialect dialect) {
+  ++jumps_;
+  arrive();
+  SceneRun run;
+  RAFT_TRY_ASSIGN(run.session, session::Session::start(sim::with_dialect({}, dialect)));
+  RAFT_TRY(make_healthy(*run.session));
+  RAFT_TRY(venue_->take(std::move(run)));
+  healthy_run_ = venue_->runs();
+  before_actions_.clear();
+  begin_free_play();
+  return ok();
+}
+
+void Lecture::begin_free_play() {
   stage_.arrive();
   live_.reset();
   headlines_.clear();
-  return ok();
 }
 
 void Lecture::show_stage(const lesson::Covers& covers) {

@@ -68,6 +68,9 @@ class Lecture {
   Status as_one_action(const std::function<Status()>& action);
   // Leaves the script for a cluster without faults. In a playlist, that is a new run of five nodes.
   Status start_healthy();
+  // Leaves the script for such a run in this dialect. REQUIRES: !borrows_run().
+  Status start_anew(raft::Dialect dialect);
+  bool borrows_run() const { return borrows_run_; }
   // Ends the motion at once.
   void arrive();
 
@@ -117,6 +120,7 @@ class Lecture {
   Status play_to(std::size_t press);
   void note_arrival();
   bool owns_run() const;
+  void begin_free_play();
   void show_stage(const lesson::Covers& covers);
   Sight show_live(const Pacing& pacing);
   std::uint64_t planned_seconds() const;

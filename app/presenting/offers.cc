@@ -5,6 +5,7 @@
 #include "app/presenting/bar_buttons.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/stores.h"
+#include "app/simulation/cluster/dialect.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/teller/labels.h"
 #include "app/support/words/tr.h"
@@ -124,7 +125,17 @@ sim::Command cut_off(const sim::ClusterView& view, raft::NodeId node) {
   return sim::Partition{{{node}}};
 }
 
+std::string why_not_in_dialect(const sim::ClusterView& view, const sim::Command& command) {
+  const words::Phrase why = sim::why_not_in_dialect(view.config, command);
+  return why.empty() ? "" : why.capitalised().text();
+}
+
 Offer compaction(const sim::ClusterView& view) {
+  if (view.config.is_figure_2()) {
+    const bool runs = std::any_of(view.nodes.begin(), view.nodes.end(),
+                                  [](const sim::NodeView& node) { return analysis::is_up(node); });
+    return {sim::Compact{}, tr("Compact"), runs ? "" : tr("No node is running")};
+  }
   const bool runs = node_at_work(view, view.leader) != nullptr;
   return {sim::Compact{view.leader}, tr("Compact"),
           runs ? "" : tr("Only a running leader can compact the logs")};

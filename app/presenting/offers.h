@@ -51,8 +51,10 @@ sim::Request next_write(const sim::ClusterView& view);
 sim::Request next_read(const sim::ClusterView& view);
 // Cuts the node off from all others, and restores no link.
 sim::Command cut_off(const sim::ClusterView& view, raft::NodeId node);
-// Only the leader can propose a compaction. Each node compacts when it applies that entry.
+// In etcd only the leader can propose a compaction. In figure 2 each running node takes a snapshot.
 Offer compaction(const sim::ClusterView& view);
+// Returns why the cluster's dialect refuses the command, or an empty string.
+std::string why_not_in_dialect(const sim::ClusterView& view, const sim::Command& command);
 // True if a link is cut or held.
 bool can_heal(const sim::ClusterView& view);
 

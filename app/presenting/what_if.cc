@@ -12,6 +12,7 @@
 #include "app/presenting/branches.h"
 #include "app/presenting/live/class_offers.h"
 #include "app/presenting/live/decide_again.h"
+#include "app/simulation/cluster/dialect.h"
 #include "app/support/words/tr.h"
 
 namespace presenting {
@@ -100,7 +101,9 @@ bool is_switched_on(const sim::ClusterView& view, const WhatIfRow& row) {
 // Returns an empty string if the switch works.
 std::string why_no_switch(const sim::ClusterView& view, const WhatIfRow& row) {
   if (row.link != nullptr) return view.links.empty() ? tr("A single node has no links") : "";
-  return view.config.program != nullptr ? tr("Your own core has no such switch") : "";
+  if (view.config.program != nullptr) return tr("Your own core has no such switch");
+  const bool is_fixed = view.config.is_figure_2() && sim::is_fixed_in_figure_2(row.name);
+  return is_fixed ? tr("Figure 2 has no such rule") : "";
 }
 
 // Switched off, the links are those of the run's last `network` again.
@@ -175,6 +178,18 @@ Status switch_on_branch(session::Session& session, const WhatIfRow& row, bool st
   return give_commands(switch_commands(session, row, on), act);
 }
 
+picture::SheetRow dialect_row(const sim::ClusterView& view) {
+  picture::SheetRow row;
+  row.label = tr("…it is the paper’s Raft, not etcd’s?");
+  row.on = view.config.is_figure_2();
+  const bool has_dialect = view.config.program == nullptr;
+  const std::string what =
+      has_dialect ? tr("Start a new run: {1}", sim::dialect_words(other_dialect(view)).text())
+                  : tr("Your own core has no such switch");
+  row.buttons = {{std::string(kDialectButton), row.label, what, has_dialect}};
+  return row;
+}
+
 // Returns where the active branch has left the run without switches, if it has.
 std::optional<session::Fork> first_what_if_fork(const session::Session& session) {
   std::optional<session::Fork> first;
@@ -214,7 +229,12 @@ picture::Sheet what_if_sheet(const sim::ClusterView& view, bool can_reset) {
     shown.buttons = {
         {button_name(row.name), shown.label, why_not.empty() ? what : why_not, why_not.empty()}};
   }
+  sheet.rows.push_back(dialect_row(view));
   return sheet;
+}
+
+raft::Dialect other_dialect(const sim::ClusterView& view) {
+  return view.config.is_figure_2() ? raft::Dialect::kEtcd : raft::Dialect::kFigure2;
 }
 
 words::Phrase rules_off_words(const sim::ClusterView& view) {
@@ -246,7 +266,10 @@ words::Phrase changes_words(const sim::ClusterView& view) {
     if (on && *row.badge != '\0') item = words::Phrase::of_key(row.badge);
     list = list.empty() ? item : phrase("{1}, {2}", list, item);
   }
-  return list.empty() ? list : phrase("Changed: {1}", list);
+  if (!list.empty()) list = phrase("Changed: {1}", list);
+  if (!view.config.is_figure_2()) return list;
+  const words::Phrase dialect = sim::dialect_words(view.config.dialect());
+  return list.empty() ? dialect : phrase("{1} · {2}", dialect, list);
 }
 
 void draw_badges_of(const scene::Pen& pen, const sim::ClusterView& view, const scene::Box& box) {
@@ -260,6 +283,8 @@ void draw_badges_of(const scene::Pen& pen, const sim::ClusterView& view, const s
 
 Status WhatIf::press(session::Session& session, std::string_view button, bool stands,
                      const Act& act) {
+  if (button == kDialectButton)
+    return Error{Code::kUnavailable, tr("The other Raft needs a new run")};
   const auto* row =
       std::find_if(kWhatIfRows.begin(), kWhatIfRows.end(), [button](const WhatIfRow& one) {
         return *one.name != '\0' && button == button_name(one.name);

@@ -14,10 +14,15 @@ namespace presenting {
 // The names of the sheet's buttons begin with this.
 inline constexpr std::string_view kSheetPrefix = "what-if.";
 inline constexpr std::string_view kResetButton = "what-if.reset";
+// It needs a new run, so WhatIf::press() refuses it.
+inline constexpr std::string_view kDialectButton = "what-if.figure-2";
 inline constexpr std::string_view kCloseSheetButton = "what-if.close";
 
 picture::Sheet what_if_sheet(const sim::ClusterView& view, bool can_reset);
-// The words of the red badge and of the grey one. Each is empty if there is nothing to say.
+// The dialect that kDialectButton leads to.
+raft::Dialect other_dialect(const sim::ClusterView& view);
+// The words of the red badge and of the grey one, which also names the dialect figure-2. Each is
+// empty if there is nothing to say.
 words::Phrase rules_off_words(const sim::ClusterView& view);
 words::Phrase changes_words(const sim::ClusterView& view);
 // Draws both at the top right of an exported picture that is no class picture.

@@ -46,6 +46,7 @@ PARTS = [
     random_tests("random asan", "asan", 15),
     seeded("why", 600, "why_tests", 100, "WhyInCampaigns.*"),
     seeded("decisions", 1500, "decisions_tests", 1000),
+    seeded("paper", 900, "paper_tests", 1000),
     seeded("why claims", 900, "why_claims_tests", 2000, "-*OwnCores*:*Untidy*"),
     seeded("failure claims", 600, "failure_claims_tests", 500, "*Untidy*"),
     seeded("why own cores", 1200, "why_claims_tests", 2000, "*OwnCores*"),

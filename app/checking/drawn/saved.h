@@ -7,17 +7,25 @@
 #include <vector>
 
 #include "app/checking/drawn/drawing.h"
+#include "app/simulation/cluster/config.h"
 #include "raft/result.h"
 
 namespace drawn {
 
 inline constexpr std::string_view kSavedEnding = ".raftlogs";
 
+inline constexpr std::string_view kDialectKey = "dialect";
+
 struct Saved {
   Drawing drawing;
-  std::map<std::string, std::string> options;  // Raft's options, for all nodes
+  std::map<std::string, std::string> options;  // Raft's options, for all nodes, and kDialectKey
   bool operator==(const Saved&) const = default;
 };
+
+// Errors: kInvalidArgument for an option that does not exist, or does not fit.
+Result<sim::ClusterConfig> config_with(const std::map<std::string, std::string>& options);
+// Returns them as lines of a scenario's header.
+std::string option_lines(const std::map<std::string, std::string>& options);
 
 std::string print_saved(const Saved& saved);
 // Takes every text that read_drawing() takes, and has its remarks and errors.

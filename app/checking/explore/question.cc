@@ -45,6 +45,8 @@ Status make_ready(session::Session& session, Bounds& bounds) {
     return impossible(
         "a search knows what the built-in core does, and these nodes run a program of your own");
   }
+  if (session.cluster().config().is_figure_2())
+    return impossible("a search knows only the dialect etcd, and this run has figure-2");
   const std::vector<sim::NodeView> nodes = session.view().nodes;
   if (nodes.size() > kMostNodes) {
     return impossible("a search takes " + std::to_string(kMostNodes) + " nodes at most, not " +

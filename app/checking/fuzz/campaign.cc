@@ -4,6 +4,7 @@
 #include "app/checking/fuzz/nemesis.h"
 #include "app/checking/fuzz/swarm.h"
 #include "app/simulation/checks/earlier_faults.h"
+#include "app/simulation/cluster/dialect.h"
 #include "app/simulation/own_core/program.h"
 #include "raft/assert.h"
 
@@ -60,6 +61,7 @@ std::string command_of(const RunSpec& spec) {
   if (spec.ticks != usual_ticks(spec)) out += " --ticks " + std::to_string(spec.ticks);
   if (spec.profile != Profile::kAll) out += " --profile " + std::string(profile_name(spec.profile));
   if (spec.rules != sim::kModelVersion) out += " --rules " + std::to_string(spec.rules);
+  if (spec.dialect) out += " --dialect " + std::string(sim::dialect_name(*spec.dialect));
   if (spec.mistake) out += " --mistake " + std::string(raft::mistake_name(*spec.mistake));
   if (spec.core.empty()) return out;
   out += " --core '";

@@ -181,9 +181,10 @@ std::optional<sim::Command> Dice::command(const sim::ClusterView& view, NodeId f
   if (help.word == "partition") return partition();
   if (help.word == "links") return mesh();
   if (help.word == "link") return link();
-  if (help.word == "clients") return workload();
+  if (help.word == "clients") return workload(view);
   if (help.word == "compact") {
-    const std::uint64_t to = rng_.below(view.commit.value + 2);
+    const std::uint64_t drawn = rng_.below(view.commit.value + 2);
+    const std::uint64_t to = view.config.is_figure_2() ? 0 : drawn;
     return rng_.chance(1, 2) ? sim::Compact{} : sim::Compact{node(), to};
   }
   if (help.word == "set") {
@@ -215,7 +216,7 @@ std::vector<sim::Command> Dice::companions(const sim::Command& command) {
 void Dice::vary(sim::Request& request) {
   if (request.operation == sim::Operation::kReadIndex) return;
   if (rng_.chance(1, 2)) request.via = node();
-  if (sim::is_read(request.operation)) request.read = static_cast<sim::ReadMode>(form(1, 4));
+  if (sim::is_read(request.operation)) request.read = read_mode();
   if (!rng_.chance(1, 12)) return;
   const std::uint64_t field = rng_.below(3);
   if (field == 0) request.term = rng_.between(1, view_->term.value + 1);
@@ -223,14 +224,20 @@ void Dice::vary(sim::Request& request) {
   if (field == 2) request.store = any_node();
 }
 
-sim::Workload Dice::workload() {
+sim::ReadMode Dice::read_mode() {
+  const auto drawn = static_cast<sim::ReadMode>(form(1, 4));
+  return view_->config.is_figure_2() ? sim::ReadMode::kDefault : drawn;
+}
+
+sim::Workload Dice::workload(const sim::ClusterView& view) {
+  view_ = &view;
   using sim::Operation;
   sim::Workload out{pick<std::uint64_t>(rng_, {0, 1, 1, 2, 4})};
   out.options.operations.insert(out.options.operations.end(),
                                 {Operation::kDelete, Operation::kScan});
   out.options.keys = keys_;
   out.options.think = {{500}, sim::ticks(pick<std::uint64_t>(rng_, {2, 10, 40}))};
-  out.options.read = static_cast<sim::ReadMode>(form(1, 4));
+  out.options.read = read_mode();
   return out;
 }
 

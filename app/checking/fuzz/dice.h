@@ -36,7 +36,7 @@ class Dice {
   // Returns what goes with `command`, and has no end of its own. A disk that is nearly full gets a
   // long write, and perhaps a failing sync.
   std::vector<sim::Command> companions(const sim::Command& command);
-  sim::Workload workload();
+  sim::Workload workload(const sim::ClusterView& view);
 
  private:
   // Returns a number below `forms`, from the few that this run prefers for this `topic`.
@@ -48,6 +48,7 @@ class Dice {
   std::string filled_usage(std::string_view usage);
   std::string option_value(std::string_view expects);
   sim::SetOption option(const sim::OptionValue& of);
+  sim::ReadMode read_mode();
   void vary(sim::Request& request);
   sim::Crash crash();
   sim::DiskFault disk_fault();

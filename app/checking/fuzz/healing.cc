@@ -135,6 +135,12 @@ std::optional<std::string> halt_by_mistake(session::Session& session) {
   return std::nullopt;
 }
 
+// Without a no-op, the entries of earlier terms are committed only with a client's next one. That
+// is so in figure 2, and the user's program may follow it.
+bool needs_writes(const session::Session& session) {
+  return session.cluster().config().program || session.cluster().config().is_figure_2();
+}
+
 // Runs until the cluster converges. On a timeout, returns what is still missing. Returns nullopt if
 // the cluster converged or a property was violated.
 std::optional<std::string> await_convergence(session::Session& session) {
@@ -145,9 +151,7 @@ std::optional<std::string> await_convergence(session::Session& session) {
       return *still + ", " + sim::short_text(kPatience) + " ticks after all was mended";
     }
     tidy_up(session);
-    // The user's program may commit the entries of earlier terms only with a new one, as the
-    // paper's figure 2 allows. So keep writing.
-    if (session::program_of(session) && session.position().at >= next_write) {
+    if (needs_writes(session) && session.position().at >= next_write) {
       (void)ask(session, sim::Operation::kPut);
       next_write = session.position().at + kBetweenWrites;
     }
@@ -175,7 +179,13 @@ class Operator {
     repairs_all_ = true;
     sound_ = 0;
     // An idle cluster must converge too, so the write comes afterwards.
-    const auto converge = [this] { return await([this] { return missing(session_); }); };
+    const auto converge = [this] {
+      return await([this] {
+        std::optional<std::string> still = missing(session_);
+        if (still && needs_writes(session_)) write_for_no_op();
+        return still;
+      });
+    };
     if (auto still = converge()) return still;
     if (auto still = await_service("with all faults repaired")) return still;
     return converge();
@@ -266,6 +276,12 @@ class Operator {
     return std::nullopt;
   }
 
+  // Gives a leader that has lasted an entry of its term, if it has none.
+  void write_for_no_op() {
+    if (!has_lasted_ || std::exchange(written_term_, led_term_) == led_term_) return;
+    (void)ask(session_, sim::Operation::kPut, view().leader);
+  }
+
   // One leader must serve a write, last, and then serve a read.
   std::optional<std::string> await_service(const std::string& how) {
     std::uint64_t request = 0;
@@ -292,7 +308,8 @@ class Operator {
   std::uint16_t sound_ = 0;  // the nodes that have been repaired
   bool repairs_all_ = false;
   bool violated_ = false;
-  raft::Term led_term_;  // 0: no leader runs
+  raft::Term led_term_;      // 0: no leader runs
+  raft::Term written_term_;  // the last one in which write_for_no_op() has written
   std::uint64_t ticks_led_ = 0;
   bool has_lasted_ = false;
 };

@@ -54,6 +54,7 @@ class Planner {
   explicit Planner(const RunSpec& spec)
       : profile_(spec.profile),
         program_(!spec.core.empty()),
+        is_figure_2_(spec.dialect == raft::Dialect::kFigure2),
         rng_(spec.seed, static_cast<std::uint64_t>(Stream::kPlan)) {
     plan_.config.seed = spec.seed;
     plan_.config.rules = spec.rules;
@@ -67,6 +68,7 @@ class Planner {
     choose_pace();
     if (about(Profile::kApply)) choose_applying();
     if (program_) fit_to_program();
+    if (is_figure_2_) fit_to_figure_2();
     return std::move(plan_);
   }
 
@@ -183,6 +185,17 @@ class Planner {
     set("election-tick", "20");
   }
 
+  // Leaves out what the paper's Raft refuses, and what only pre-vote survives.
+  void fit_to_figure_2() {
+    std::erase_if(plan_.troubles, [](const Weighted& entry) {
+      const auto is = [&entry](auto... kinds) { return ((entry.first == kinds) || ...); };
+      return is(&Nemesis::forget, &Nemesis::read_index, &Nemesis::rot, &Nemesis::misdirect,
+                &Nemesis::mesh, &Nemesis::change, &Nemesis::transfer);
+    });
+    plan_.workload.options.read = sim::ReadMode::kLog;
+    plan_.config = sim::with_dialect(std::move(plan_.config), raft::Dialect::kFigure2);
+  }
+
   void set(std::string_view key, std::string_view value) {
     if (program_ && sim::is_core_option(key)) return;
     const Status done = sim::set_option(plan_.config, raft::kNoNode, key, value);
@@ -191,6 +204,7 @@ class Planner {
 
   Profile profile_;
   bool program_;  // the nodes run the user's program
+  bool is_figure_2_;
   raft::Rng rng_;
   Plan plan_;
 };

@@ -49,6 +49,7 @@ struct RunSpec {
   std::optional<raft::Mistake> mistake;  // a deliberate bug in the core, switched on at tick 0
   std::string core{};  // the command of the user's program; empty: the built-in core
   std::uint64_t rules = sim::kModelVersion;
+  std::optional<raft::Dialect> dialect{};  // nullopt: etcd, but the swarm draws one
 };
 // Returns the length of a run if the user gives none.
 std::uint64_t usual_ticks(const RunSpec& spec);
@@ -77,6 +78,10 @@ T pick(raft::Rng& rng, std::initializer_list<T> of) {
 }
 
 // The fuzzer's random streams, which are separate from those of the cluster.
-enum class Stream : std::uint64_t { kPlan = 0xF0220001, kTroubles = 0xF0220002 };
+enum class Stream : std::uint64_t {
+  kPlan = 0xF0220001,
+  kTroubles = 0xF0220002,
+  kDialect = 0xF0220003
+};
 
 }  // namespace fuzz

@@ -8,7 +8,8 @@ Reached ReachCounter::reached(const session::Session& session) const {
   Reached out;
   for (const auto& [rule, count] : core_) out[counted_name(rule)] = count;
   for (const auto& [rule, count] : server_) out[counted_name(rule)] = count;
-  const auto usual = sim::option_values({}, raft::kNoNode);
+  const auto usual = sim::option_values(sim::with_dialect({}, session.recording().config.dialect()),
+                                        raft::kNoNode);
   const auto at_boot = sim::option_values(session.recording().config, raft::kNoNode);
   for (std::size_t i = 0; i < usual.size(); ++i) {
     if (at_boot[i].value != usual[i].value) ++out["option " + usual[i].key];

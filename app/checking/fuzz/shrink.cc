@@ -182,7 +182,8 @@ class Shrinker {
 
   // Tries to reset each option to its default.
   void drop_settings() {
-    const auto defaults = sim::option_values(sim::ClusterConfig{}, raft::kNoNode);
+    const auto defaults =
+        sim::option_values(sim::with_dialect({}, best_.config.dialect()), raft::kNoNode);
     for (const sim::OptionValue& option : defaults) {
       Script plainer = best_;
       if (!sim::set_option(plainer.config, raft::kNoNode, option.key, option.value)) continue;

@@ -7,6 +7,7 @@
 #include "app/checking/fuzz/campaign.h"
 #include "app/checking/fuzz/dice.h"
 #include "app/checking/fuzz/healing.h"
+#include "app/simulation/cluster/dialect.h"
 #include "app/simulation/session/disk_images.h"
 
 namespace fuzz {
@@ -61,7 +62,7 @@ class Swarm : private session::Listener {
     for (const sim::SetOption& option : dice_.first_options(session_.view())) give(option);
     give(sim::SetNetwork{
         pick(rng, {"perfect", "perfect", "lan", "lan", "wan", "lossy", "adversarial"})});
-    if (rng.chance(1, 2)) give(dice_.workload());
+    if (rng.chance(1, 2)) give(dice_.workload(session_.view()));
     if (rng.chance(3, 4)) give(sim::Campaign{{1}});
     while (now() < end && session_.position().events < kEventsInTick * ticks) {
       const bool strikes = rng.chance(strikes_in_four, 4);
@@ -164,11 +165,23 @@ session::DiskImages images_of(session::Session& session) {
   return session::check_disk_images(images) ? images : session::DiskImages{};
 }
 
+// The draw has its own stream, so --dialect etcd leaves a seed's run as it is.
+raft::Dialect dialect_for(const RunSpec& spec) {
+  if (spec.dialect) return *spec.dialect;
+  sim::ClusterConfig figure_2 = sim::with_dialect({}, raft::Dialect::kFigure2);
+  figure_2.rules = spec.rules;
+  const bool fits =
+      sim::check_dialect(figure_2) &&
+      (!spec.mistake || sim::check_dialect(figure_2, sim::SetMistake{*spec.mistake, true, {}}));
+  raft::Rng rng(spec.seed, static_cast<std::uint64_t>(Stream::kDialect));
+  return fits && rng.chance(1, 6) ? raft::Dialect::kFigure2 : raft::Dialect::kEtcd;
+}
+
 }  // namespace
 
 session::Session play_swarm(const RunSpec& spec, sim::Watchers* watchers) {
   raft::Rng rng(spec.seed, static_cast<std::uint64_t>(Stream::kPlan));
-  sim::ClusterConfig config;
+  sim::ClusterConfig config = sim::with_dialect({}, dialect_for(spec));
   config.seed = spec.seed;
   config.rules = spec.rules;
   config.check_invariants = !sim::since::kInvariantsAreChecked.in(spec.rules);
@@ -189,6 +202,7 @@ session::Session play_swarm(const RunSpec& spec, sim::Watchers* watchers) {
   // An earlier run leaves the databases behind, perhaps under the rules of the model before.
   sim::ClusterConfig earlier = config;
   if (rng.chance(1, 2)) earlier.rules = std::max(config.rules - 1, sim::kOldestModel);
+  if (!sim::check_dialect(earlier)) earlier.rules = config.rules;
   earlier.check_invariants = false;
   session::Session before = play(earlier, {}, spec.ticks / 3);
   const bool failed = first_violation(before) != nullptr;

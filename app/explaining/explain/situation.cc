@@ -139,9 +139,10 @@ Phrase succession_words(const ClusterView& view, const NodeView& leader) {
     return !analysis::is_up(node) ||
            (node.term <= leader.term && analysis::is_open(view, leader.id, node.id));
   });
-  return all_hear_it && !analysis::unheard_by(view, leader).empty()
-             ? phrase("heartbeats prevent an election: heal, or turn on check-quorum")
-             : next_election_words(view);
+  if (!all_hear_it || analysis::unheard_by(view, leader).empty()) return next_election_words(view);
+  return view.config.is_figure_2()
+             ? phrase("heartbeats prevent an election, and only healing helps")
+             : phrase("heartbeats prevent an election: heal, or turn on check-quorum");
 }
 
 Headline with_old_leader(const ClusterView& view) {

@@ -10,6 +10,7 @@
 #include "app/explaining/explain/repeated_entries.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/analysis/repeats.h"
+#include "app/simulation/cluster/dialect.h"
 #include "app/simulation/cluster/view.h"
 
 namespace explain {
@@ -72,7 +73,10 @@ Headline skipping_headline(const sim::Fact& fact, const sim::ClusterView& view) 
 Headline probe_in_vain(const sim::ClusterView& view) {
   std::set<raft::NodeId> served;  // an earlier append may still close the gap
   for (const sim::MessageView& message : view.messages) {
-    if (message.type != "append" || !served.insert(message.to.node).second ||
+    if (message.message == nullptr ||
+        sim::handled_as(message.message->type, view.config.dialect()) !=
+            raft::MessageType::kAppend ||
+        !served.insert(message.to.node).second ||
         analysis::course_of(view, message) != analysis::Course::kArrives ||
         !analysis::does_not_fit(view, message))
       continue;

@@ -147,6 +147,7 @@ Synced NodeDatabase::synced() const {
   if (disk.has_lied()) return Synced::kLied;
   const bool waits = disk.pending_epochs() > 0 || node().waits_for_room;
   if (waits || disk.has_unsynced_writes()) return Synced::kNotAll;
+  if (node().options.is_figure_2()) return Synced::kAll;
   return stored_ && stored_->hard_state.commit < node().commit ? Synced::kAllButCommit
                                                                : Synced::kAll;
 }

@@ -80,10 +80,12 @@ std::vector<NodeValue> node_values(const sim::ClusterView& view, const sim::Node
   const sim::Unknown& unknown = node.unknown;
   const auto text = [](auto number) { return std::to_string(number.value); };
   ValueList list(node, database);
-  list.add_stored(NodeField::kTerm, tr("term"), text(node.term), text(disk.hard_state.term),
-                  unknown.term);
-  list.add_stored(NodeField::kVote, tr("vote"), words::node_label(node.vote),
-                  words::node_label(disk.hard_state.vote), unknown.vote);
+  const bool is_figure_2 = node.options.is_figure_2();
+  list.add_stored(NodeField::kTerm, is_figure_2 ? "currentTerm" : tr("term"), text(node.term),
+                  text(disk.hard_state.term), unknown.term);
+  list.add_stored(NodeField::kVote, is_figure_2 ? "votedFor" : tr("vote"),
+                  words::node_label(node.vote), words::node_label(disk.hard_state.vote),
+                  unknown.vote);
   if (node.first.value > 1 && !unknown.last)
     list.add_stored(NodeField::kFirst, tr("compacted to"), text(raft::previous_index(node.first)),
                     text(raft::previous_index(disk.first)), {});
@@ -96,10 +98,15 @@ std::vector<NodeValue> node_values(const sim::ClusterView& view, const sim::Node
                   text(disk.last) + (replaced ? ":" + text(disk.last_term) : ""), unknown.last);
   if (database == nullptr && !unknown.durable)
     list.add_volatile(NodeField::kStoredTo, tr("stabled"), text(node.durable), {});
-  list.add_stored(NodeField::kCommit, tr("commit"), text(node.commit), text(disk.hard_state.commit),
-                  unknown.commit);
-  list.add_stored(NodeField::kApplied, tr("applied"), text(node.applied), text(disk.applied),
-                  unknown.applied);
+  if (is_figure_2) {
+    list.add_volatile(NodeField::kCommit, "commitIndex", text(node.commit), unknown.commit);
+    list.add_volatile(NodeField::kApplied, "lastApplied", text(node.applied), unknown.applied);
+  } else {
+    list.add_stored(NodeField::kCommit, tr("commit"), text(node.commit),
+                    text(disk.hard_state.commit), unknown.commit);
+    list.add_stored(NodeField::kApplied, tr("applied"), text(node.applied), text(disk.applied),
+                    unknown.applied);
+  }
   list.add_volatile(NodeField::kLeader, tr("leader"), words::node_label(node.leader),
                     unknown.leader);
   add_timer_value(list, view, node);

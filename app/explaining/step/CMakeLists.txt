@@ -40,5 +40,5 @@ set(shown
   raft/mistakes.h
   raft/raft.cc raft/raft_election.cc raft/raft_follower.cc raft/raft_leader.cc raft/raft_membership.cc raft/raft_read.cc
   raft/raft_ready.cc raft/raft_replication.cc raft/raft_transfer.cc
-  kv/log_gc.cc kv/server.cc kv/server_reads.cc kv/server_sessions.cc kv/server_snapshot.cc kv/snapshot_receiver.cc)
+  kv/log_gc.cc kv/server.cc kv/server_reads.cc kv/server_saving.cc kv/server_sessions.cc kv/server_snapshot.cc kv/snapshot_receiver.cc)
 raftarium_embed(source_files.cc HEADER app/explaining/step/source.h FUNCTION step::source_files FOLDER ${PROJECT_SOURCE_DIR} FILES ${shown})

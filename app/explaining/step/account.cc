@@ -250,7 +250,7 @@ Result<Account> Accountant::latest(const session::Session& session) {
   Account account{copy.position(), input_of(earlier, before, command), {}, {}, {}, {},
                   std::nullopt};
   if (const sim::MessageView* const handed = delivered(command, recorder->facts(), before))
-    account.input = message_input(*handed);
+    account.input = message_input(*handed, before.config.dialect());
   const sim::MessageView* const message = message_in(before, account.input.message);
   const raft::NodeId receiver = receiver_of(account.input, due);
   if (message != nullptr) link_input(session, at_send_, message->cause, account.input);
@@ -264,7 +264,7 @@ Result<Account> Accountant::latest(const session::Session& session) {
       nodes.push_back(state_of(node, changes_between(before.node(node.id), node)));
     for (const sim::MessageView& one : after.messages) {
       if (one.message == nullptr && one.sent == after.position.at)
-        flying.push_back(message_input(one));
+        flying.push_back(message_input(one, after.config.dialect()));
     }
   }
   look_ahead(session, event, copy, *recorder, [&] { return recorder->waits(); });

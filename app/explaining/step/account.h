@@ -130,7 +130,7 @@ struct TakenReady {
   std::optional<StoreWrite> save = {}, apply = {};
   std::optional<Change> new_stabled = {}, new_applied = {};  // an own core reports no `stabled`
   // The followers that get none of a leader's new entries, by what they wait for.
-  enum class Pause : std::uint8_t { kProbe, kSnapshot, kInflight };
+  enum class Pause : std::uint8_t { kProbe, kSnapshot, kInflight, kReply };
   std::map<Pause, std::vector<raft::NodeId>> paused = {};
 
   // Returns its parts that have a time.
@@ -191,6 +191,7 @@ struct NodeAccount {
   std::vector<PeerState> progress = {};
   std::vector<std::string> printed = {};     // by an own core
   std::vector<EarlierReadies> earlier = {};  // those of which this event ends a stage
+  raft::Dialect dialect = raft::Dialect::kEtcd;
 };
 
 // What the built-in core would do with the input of an own core or a trace.

@@ -123,6 +123,7 @@ NodeValues values_of(const sim::NodeView& node) {
     const std::string name = words::names({peer.node});
     add("match " + name, Value::of(peer.progress.match), unknown.match);
     add("next " + name, Value::of(peer.progress.next), unknown.match);
+    if (node.options.is_figure_2()) continue;
     add("progress " + name,
         Value::word(scenario::word_for(scenario::kProgressWords, peer.progress.state)),
         unknown.match);
@@ -185,6 +186,7 @@ std::vector<Marker> markers_of(const LogState& log) {
 
 NodeAccount state_of(const sim::NodeView& node, std::vector<Change> changes) {
   NodeAccount account{node.id};
+  account.dialect = node.options.dialect;
   account.log = log_of(node);
   account.changes = std::move(changes);
   for (Field& field : values_of(node).main) {

@@ -48,6 +48,10 @@ Phrase pause_words(TakenReady::Pause pause, const Phrase& followers) {
   if (pause == TakenReady::Pause::kProbe)
     return phrase("No entry goes to {1} yet: in probe, the leader first waits for a reply.",
                   followers);
+  if (pause == TakenReady::Pause::kReply)
+    return phrase(
+        "No entry goes to {1} yet: the leader first waits for a reply, or for its next heartbeat.",
+        followers);
   return phrase("No entry goes to {1} yet: too many appends are unanswered.", followers);
 }
 

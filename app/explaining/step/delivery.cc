@@ -37,7 +37,8 @@ void Delivery::on_fact(const sim::Fact& fact) {
 
 template <class Check>
 void Delivery::add(const Check& check, const raft::MistakeSet& mistakes) {
-  rules_.push_back({&info_of(check.rule), check.answer, decisions::seen_by(check)});
+  const decisions::Seen seen = decisions::seen_by(check);
+  rules_.push_back({&info_of(check.rule, seen.dialect), check.answer, seen});
   for (const raft::Mistake mistake : mistakes.list()) {
     if (rule_broken_by(mistake) == AnyRule(check.rule)) rules_.back().mistake = mistake;
   }

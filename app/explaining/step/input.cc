@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "app/explaining/step/parts.h"
+#include "app/simulation/cluster/dialect.h"
 #include "app/simulation/teller/labels.h"
 #include "raft/read_index.h"
 
@@ -30,21 +31,24 @@ void add_snapshot(std::vector<Field>& fields, const raft::Snapshot& snapshot) {
   fields.push_back({"lastIncludedTerm", Value::of(snapshot.term)});
 }
 
-void add_reply(std::vector<Field>& fields, const raft::Message& reply) {
+void add_reply(std::vector<Field>& fields, const raft::Message& reply, raft::Dialect dialect) {
   fields.push_back({"success", Value::flag(!reply.reject)});
   // An own core need not give an index, and has its own names for any hints.
   const bool own = check::is_of_own_core(reply);
   if (own && reply.index.value == 0) return;
   fields.push_back({reply.reject ? "prevLogIndex" : "matchIndex", Value::of(reply.index)});
   if (!reply.reject || own) return;
+  const bool has_hint =
+      reply.log_term.value > 0 || raft::next_index(reply.reject_hint) < reply.index;
+  if (dialect == raft::Dialect::kFigure2 && !has_hint) return;
   fields.push_back({"conflictIndex", Value::of(reply.reject_hint)});
   fields.push_back({"conflictTerm", Value::of(reply.log_term)});
 }
 
-std::vector<Field> fields_of(const raft::Message& message) {
+std::vector<Field> fields_of(const raft::Message& message, raft::Dialect dialect) {
   using enum raft::MessageType;
   std::vector<Field> fields{{"term", Value::of(message.term)}};
-  const raft::MessageType type = message.type;
+  const raft::MessageType type = sim::handled_as(message.type, dialect);
   if (type == kAppend || type == kHeartbeat || type == kSnapshot)
     fields.push_back({"leaderId", Value::of(message.from)});
   if (type == kAppend) {
@@ -54,7 +58,7 @@ std::vector<Field> fields_of(const raft::Message& message) {
   }
   if (type == kAppend || type == kHeartbeat)
     fields.push_back({"leaderCommit", Value::of(message.commit)});
-  if (type == kAppendReply) add_reply(fields, message);
+  if (type == kAppendReply) add_reply(fields, message, dialect);
   if (type == kVote || type == kPreVote) {
     fields.push_back({"candidateId", Value::of(message.from)});
     fields.push_back({"lastLogIndex", Value::of(message.index)});
@@ -149,14 +153,16 @@ std::vector<Field> as_fields(const std::vector<check::WrittenField>& written) {
   return fields;
 }
 
-std::vector<Field> paper_fields(const raft::Message& message) { return fields_of(message); }
-
-std::vector<Field> sent_fields(const raft::Message& message) {
-  return check::is_of_own_core(message) ? as_fields(check::written_fields(message))
-                                        : fields_of(message);
+std::vector<Field> paper_fields(const raft::Message& message, raft::Dialect dialect) {
+  return fields_of(message, dialect);
 }
 
-Input message_input(const sim::MessageView& message) {
+std::vector<Field> sent_fields(const raft::Message& message, raft::Dialect dialect) {
+  return check::is_of_own_core(message) ? as_fields(check::written_fields(message))
+                                        : fields_of(message, dialect);
+}
+
+Input message_input(const sim::MessageView& message, raft::Dialect dialect) {
   Input input{message.from.client != 0 ? Input::Kind::kRequest : Input::Kind::kMessage,
               phrase("{1} m{2} from {3} to {4}", message.type, message.id,
                      words::endpoint_name(message.from), words::endpoint_name(message.to)),
@@ -167,7 +173,7 @@ Input message_input(const sim::MessageView& message) {
               message.to};
   std::vector<Field>& fields = input.fields;
   if (message.message != nullptr && !message.answer_unknown) {
-    fields = fields_of(*message.message);
+    fields = fields_of(*message.message, dialect);
     input.written = as_fields(check::written_fields(*message.message));
   } else if (message.term.value != 0) {
     fields.push_back({"term", Value::of(message.term)});
@@ -186,7 +192,8 @@ Input input_of(const sim::Cluster& before, const sim::ClusterView& view,
     return {Input::Kind::kCommand, phrase("a command"), {{"line", Value::as_is(command->line)}}};
   }
   const sim::Due due = before.due();
-  if (due.phase == sim::Phase::kDelivery) return message_input(*message_in(view, due.subject));
+  if (due.phase == sim::Phase::kDelivery)
+    return message_input(*message_in(view, due.subject), view.config.dialect());
   if (due.phase == sim::Phase::kClient) return client_input(due);
   const sim::NodeView& node = *view.node({due.subject});
   if (due.phase == sim::Phase::kApply) return apply_input(node);

@@ -10,6 +10,6 @@ namespace step {
 
 // Returns null unless the message is in flight.
 const sim::MessageView* message_in(const sim::ClusterView& view, std::uint64_t id);
-std::vector<Field> paper_fields(const raft::Message& message);
+std::vector<Field> paper_fields(const raft::Message& message, raft::Dialect dialect);
 
 }  // namespace step

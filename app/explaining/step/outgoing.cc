@@ -11,8 +11,8 @@ namespace {
 
 class Departures {
  public:
-  Departures(raft::NodeId node, const Recorder& recorder, const std::vector<Input>& flying)
-      : node_(node), recorder_(recorder), flying_(flying) {}
+  Departures(const NodeAccount& node, const Recorder& recorder, const std::vector<Input>& flying)
+      : node_(node.node), dialect_(node.dialect), recorder_(recorder), flying_(flying) {}
 
   void add(const std::vector<raft::Message>& messages, const When& when, std::uint64_t round) {
     for (const raft::Message& message : messages) {
@@ -20,7 +20,7 @@ class Departures {
         add(*send);
       } else {
         list_.push_back({0, outgoing_title(raft::scenario_name(message.type), 0, {message.to, 0}),
-                         sent_fields(message)});
+                         sent_fields(message, dialect_)});
       }
       list_.back().round = round;
     }
@@ -65,7 +65,7 @@ class Departures {
     const auto known = std::find_if(flying_.begin(), flying_.end(),
                                     [&](const Input& one) { return one.message == send.message; });
     if (send.content) {
-      out.fields = sent_fields(*send.content);
+      out.fields = sent_fields(*send.content, dialect_);
       out.content = send.content;
     } else if (known != flying_.end()) {
       out.fields = known->fields;
@@ -74,6 +74,7 @@ class Departures {
   }
 
   raft::NodeId node_;
+  raft::Dialect dialect_;
   const Recorder& recorder_;
   const std::vector<Input>& flying_;
   std::set<std::uint64_t> taken_;  // the ids of kSend facts
@@ -95,7 +96,7 @@ bool carries(const sim::Fact& send, const raft::Message& message) {
 
 std::vector<Outgoing> outgoing_of(const NodeAccount& node, const Recorder& recorder,
                                   const std::vector<Input>& flying) {
-  Departures departures(node.node, recorder, flying);
+  Departures departures(node, recorder, flying);
   for (const TakenReady& taken : node.readies) {
     departures.add(taken.ready.messages, taken.sent, taken.round);
     departures.add(taken.ready.messages_after_sync, taken.sent_after_sync, taken.round);

@@ -12,10 +12,10 @@
 namespace step {
 
 // --- input.cc
-Input message_input(const sim::MessageView& message);
+Input message_input(const sim::MessageView& message, raft::Dialect dialect);
 std::vector<Field> as_fields(const std::vector<check::WrittenField>& written);
 // Returns the fields that an own core wrote, or else those of the paper.
-std::vector<Field> sent_fields(const raft::Message& message);
+std::vector<Field> sent_fields(const raft::Message& message, raft::Dialect dialect);
 // `command` is the event's scenario line. If it is null, the event is the queue's next item.
 Input input_of(const sim::Cluster& before, const sim::ClusterView& view,
                const session::RecordedCommand* command);

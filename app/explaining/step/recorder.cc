@@ -26,6 +26,7 @@ TakenReady::Pause pause_of(const raft::Raft& leader, const raft::Progress& follo
   using enum TakenReady::Pause;
   if (follower.state == raft::ProgressState::kSnapshot) return kSnapshot;
   if (follower.next < leader.log().first_index()) return kSnapshot;
+  if (leader.config().dialect == raft::Dialect::kFigure2) return kReply;
   return follower.state == raft::ProgressState::kProbe ? kProbe : kInflight;
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/simulation/cluster/dialect.h"
 #include "kv/server.h"
 #include "raft/raft.h"
 
@@ -9,10 +10,10 @@ namespace step {
 namespace {
 
 // Returns the rules that the paper has for the receiver of this message, in their order.
-std::vector<raft::Rule> receiver_rules(const raft::Message& message) {
+std::vector<raft::Rule> receiver_rules(const raft::Message& message, raft::Dialect dialect) {
   using enum raft::Rule;
   using raft::MessageType;
-  const MessageType type = message.type;
+  const MessageType type = sim::handled_as(message.type, dialect);
   if (type == MessageType::kAppend)
     return {kPreviousDiffers, kConflict, kNewEntries, kLeaderCommit};
   if (type == MessageType::kHeartbeat) return {kLeaderCommit};
@@ -68,11 +69,16 @@ std::string_view CheckedRule::folder() const {
 Source CheckedRule::source() const {
   Source source = source_of(folder(), info->name);
   source.mistakes = all_mistakes;
+  source.dialect = dialect;
   return source;
 }
 
-CheckedRule* RuleList::listed(AnyRule rule, bool answer, const raft::MistakeSet& mistakes) {
-  CheckedRule checked{.info = &info_of(rule), .answer = answer, .all_mistakes = mistakes};
+CheckedRule* RuleList::listed(AnyRule rule, bool answer, const raft::MistakeSet& mistakes,
+                              raft::Dialect dialect) {
+  CheckedRule checked{.info = &info_of(rule, dialect),
+                      .answer = answer,
+                      .all_mistakes = mistakes,
+                      .dialect = dialect};
   for (const raft::Mistake mistake : mistakes.list()) {
     if (rule_broken_by(mistake) == rule) checked.mistakes.push_back(mistake);
   }
@@ -84,12 +90,14 @@ CheckedRule* RuleList::listed(AnyRule rule, bool answer, const raft::MistakeSet&
 }
 
 void RuleList::add(const raft::RuleCheck& check) {
-  if (CheckedRule* rule = listed(check.rule, check.answer, check.core.config().mistakes))
+  if (CheckedRule* rule = listed(check.rule, check.answer, check.core.config().mistakes,
+                                 check.core.config().dialect))
     rule->values = decisions::values_of(check.rule, decisions::seen_by(check));
 }
 
 void RuleList::add(const kv::RuleCheck& check) {
-  if (CheckedRule* rule = listed(check.rule, check.answer, check.server.raft().mistakes()))
+  if (CheckedRule* rule =
+          listed(check.rule, check.answer, check.server.raft().mistakes(), check.server.dialect()))
     rule->values = decisions::values_of(check.rule, decisions::seen_by(check));
 }
 
@@ -101,12 +109,15 @@ std::vector<CheckedRule> RuleList::finished(const raft::Message* input) const {
     return effect_of(a).precedence < effect_of(b).precedence;
   })->decides = true;
   if (input == nullptr) return rules;
-  for (const raft::Rule rule : receiver_rules(*input)) {
-    const RuleInfo* const info = &info_of(rule);
+  const raft::Dialect dialect = rules_.front().dialect;
+  for (const raft::Rule rule : receiver_rules(*input, dialect)) {
+    const RuleInfo* const info = &info_of(rule, dialect);
     const auto is_it = [info](const CheckedRule& one) { return one.info == info; };
     if (std::none_of(rules_.begin(), rules_.end(), is_it))
-      rules.push_back(
-          {.info = info, .answer = std::nullopt, .all_mistakes = rules_.front().all_mistakes});
+      rules.push_back({.info = info,
+                       .answer = std::nullopt,
+                       .all_mistakes = rules_.front().all_mistakes,
+                       .dialect = dialect});
   }
   return rules;
 }

@@ -24,6 +24,7 @@ struct CheckedRule {
   bool decides = false;
   std::vector<raft::Mistake> mistakes = {};  // those that are switched on, and break this rule
   raft::MistakeSet all_mistakes = {};        // all that the node has, with the bugs of an old model
+  raft::Dialect dialect = raft::Dialect::kEtcd;
 
   words::Phrase text() const { return words::Phrase::of_key(info->text); }
   // Returns a text such as "no: both have term 3" or "not reached". It is empty for a deed, and
@@ -51,7 +52,8 @@ class RuleList {
 
  private:
   // Returns null if the check is not listed.
-  CheckedRule* listed(AnyRule rule, bool answer, const raft::MistakeSet& mistakes);
+  CheckedRule* listed(AnyRule rule, bool answer, const raft::MistakeSet& mistakes,
+                      raft::Dialect dialect);
 
   std::vector<CheckedRule> rules_;
 };

@@ -138,6 +138,11 @@ Way way_of(const Journey& journey, const sim::ClusterView& view, std::uint64_t e
     station.is_setback = stage > kSaved;
     if (stage == kStarted) station.then = phrase("making takes time");
     if (stage == kMade && is_built_in) station.then = phrase("waits for a reply");
+    // The paper's leader has its snapshot already, and only reads it.
+    if (view.config.is_figure_2() && (stage == kStarted || stage == kMade)) {
+      station.what = stage == kStarted ? phrase("{1} reads it", journey.from) : phrase("ready");
+      station.then = {};
+    }
     if (stage == kReceived && journey.chunks > 1)
       station.then = phrase("{1} chunks", journey.chunks);
     if (stage == kInstalled && !is_traced)
@@ -157,7 +162,8 @@ Way way_of(const Journey& journey, const sim::ClusterView& view, std::uint64_t e
     const bool goes_again = visit.times > 1 || (received != nullptr && received > &visit);
     if (visit.stage == kLost && !is_traced && journey.chunks <= 1 && goes_again)
       station.then = phrase("sent again");
-    if (const Journey::Visit* made = journey.visit(kMade); made && visit.stage == kStarted)
+    if (const Journey::Visit* made = journey.visit(kMade);
+        made && visit.stage == kStarted && !view.config.is_figure_2())
       station.then =
           phrase("making takes {1} ticks",
                  sim::screen_text(sim::Instant{made->at.at.millis - visit.at.at.millis}));
@@ -182,12 +188,13 @@ LogRow snapshot_row(const Journey& journey, const sim::ClusterView& view, std::u
       made != nullptr ? made->at.events <= event : !journey.visit(SnapshotStage::kStarted);
   // A trace does not report the making.
   if (!receiver.unknown.disk) row.state = row.is_done ? phrase("made") : phrase("being made");
+  if (view.config.is_figure_2()) row.state = row.is_done ? phrase("ready") : phrase("being read");
   if (made != nullptr && row.is_done) row.at = made->at;
   row.what =
       sender != nullptr && sender->first > raft::Index{1} && journey.index >= sender->first
           ? phrase("It holds the store at applied {1}, not only the compacted part.", row.last)
           : phrase("It holds the store at applied {1}.", row.last);
-  if (is_pending(receiver))
+  if (is_pending(receiver) && !view.config.is_figure_2())
     row.what = phrase(
         "Until {1} has saved it, it is pending (TinyKV's pendingSnapshot), so stabled is still "
         "{2}.",
@@ -225,19 +232,31 @@ LogRow compaction_row(decisions::Reader& reader, const sim::NodeView& node,
                       const Decision* decision, std::uint64_t since) {
   LogRow row{.last = node.snapshot_index, .title = phrase("{1}'s compaction", node.id)};
   row.is_done = decision == nullptr || !proposes(*decision);
-  row.state = row.is_done ? phrase("done") : phrase("proposed");
+  const bool is_alone = node.options.is_figure_2();
+  row.state = row.is_done ? phrase("done") : is_alone ? phrase("not yet") : phrase("proposed");
   row.what = phrase("Entries up to {1} are gone: first is {2}.", row.last, node.first);
-  if (!node.unknown.disk) row.what = phrase("{1} Compaction makes no snapshot.", row.what);
+  if (is_alone) {
+    row.what = phrase("{1} Its own snapshot stands for them.", row.what);
+  } else if (!node.unknown.disk) {
+    row.what = phrase("{1} Compaction makes no snapshot.", row.what);
+  }
   if (decision == nullptr) return row;
   row.at = decision->position();
   const std::uint64_t named = decision->seen.second;
   if (!row.is_done) {
     row.last = {named};
-    row.what = phrase("A compaction is an entry. Each node compacts when it applies that entry.");
+    row.what =
+        is_alone
+            ? phrase("Each node takes its own snapshot, and asks nobody.")
+            : phrase("A compaction is an entry. Each node compacts when it applies that entry.");
   } else if (named == row.last.value) {
     decision = reader.latest(
         decision->id, {},
-        [named](const Decision& one) { return proposes(one) && one.seen.second == named; }, since);
+        [&](const Decision& one) {
+          return proposes(one) && one.seen.second == named &&
+                 (!is_alone || one.who.node == node.id);
+        },
+        since);
   }
   if (decision == nullptr) return row;
   const decisions::Values why = decisions::values_of(decision->rule, decision->seen);

@@ -78,11 +78,12 @@ raft::Mistake mistake_in(std::string_view line) {
       earlier.begin(), earlier.end(), [](std::string_view one) { return one.starts_with("  k"); }));
 }
 
-// Folds the statement that begins at lines[first], and a comment "// Mistake…" above it.
-void fold_statement(std::vector<SourceLine>& lines, std::size_t first) {
+// Folds the statement that begins at lines[first], and the comment above it from its first line
+// that begins with `comment`.
+void fold_statement(std::vector<SourceLine>& lines, std::size_t first, std::string_view comment) {
   std::size_t begin = first;
   for (std::size_t at = first; without_indent(lines[at - 1].text).starts_with("//"); --at) {
-    if (without_indent(lines[at - 1].text).starts_with("// Mistake")) begin = at - 1;
+    if (without_indent(lines[at - 1].text).starts_with(comment)) begin = at - 1;
   }
   // The formatter indents the rest of a statement further, except for its closing brace.
   const std::size_t indent = lines[first].text.find_first_not_of(' ');
@@ -104,7 +105,10 @@ std::vector<SourceLine> Source::lines() const {
     out.push_back({first_line + out.size(), one});
   for (std::size_t at = 0; at < out.size(); ++at) {
     const std::string_view one = without_indent(out[at].text);
-    if (one.starts_with("if (wrong(") && !mistakes.has(mistake_in(one))) fold_statement(out, at);
+    if (one.starts_with("if (wrong(") && !mistakes.has(mistake_in(one)))
+      fold_statement(out, at, "// Mistake");
+    if (one.starts_with(dialect == raft::Dialect::kEtcd ? "if (figure_2()" : "if (etcd()"))
+      fold_statement(out, at, "//");
   }
   return out;
 }
@@ -123,6 +127,7 @@ std::vector<Source> Source::called_in(std::string_view statement) const {
     if (std::count_if(functions().begin(), functions().end(), is_it) != 1) continue;
     called.push_back(*std::find_if(functions().begin(), functions().end(), is_it));
     called.back().mistakes = mistakes;
+    called.back().dialect = dialect;
   }
   return called;
 }

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "app/support/files/embedded.h"
+#include "raft/config.h"
 #include "raft/mistakes.h"
 
 namespace step {
@@ -16,7 +17,8 @@ std::span<const files::Embedded> source_files();
 struct SourceLine {
   std::size_t number = 0;
   std::string_view text;
-  bool folded = false;  // it belongs to a mistake that is off (raft/mistakes.h)
+  // It belongs to a mistake that is off (raft/mistakes.h), or to the other dialect.
+  bool folded = false;
 };
 
 // A line of that code. Lines count from 1.
@@ -27,6 +29,7 @@ struct Source {
   std::size_t first_line = 0;   // where the comment above the function begins
   std::string_view code;        // the function, from that line on
   raft::MistakeSet mistakes{};  // those that are on, with the bugs of an old model
+  raft::Dialect dialect = raft::Dialect::kEtcd;
 
   std::string text() const;  // FILE:LINE
   std::vector<SourceLine> lines() const;

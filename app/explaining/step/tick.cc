@@ -38,7 +38,8 @@ std::vector<TickValue> details_of(const sim::NodeView& node, bool is_built_in) {
       add(tr_later("next"), Value::of(known.progress.next), known.node);
     const std::string_view state =
         scenario::word_for(scenario::kProgressWords, known.progress.state);
-    if (is_built_in) add(tr_later("progress"), Value::word(state), known.node);
+    if (is_built_in && !node.options.is_figure_2())
+      add(tr_later("progress"), Value::word(state), known.node);
   }
   if (!is_built_in) return all;
   add(tr_later("votes granted"), Value::of(std::uint64_t{node.votes.granted.size()}));

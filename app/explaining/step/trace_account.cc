@@ -97,7 +97,7 @@ Result<Account> latest_line(explain::TraceRun& trace) {
     // The view lacks a message whose lines the trace has not paired.
     const sim::MessageView message = flying != nullptr ? *flying : analysis::message_of(fact);
     const words::Phrase of_line = account.input.title;
-    account.input = message_input(message);
+    account.input = message_input(message, raft::Dialect::kEtcd);
     if (message.id == 0) {
       account.input.kind = Input::Kind::kLine;
       account.input.title = of_line;

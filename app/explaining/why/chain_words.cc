@@ -92,7 +92,7 @@ Phrase lacking_entry_name(const raft::Entry& entry) {
   return phrase("entry {1}:{2} ({3})", entry.index, entry.term, words::entry_label(entry));
 }
 
-Phrase unasked_words(const Lack& lack) {
+Phrase unasked_words(const Lack& lack, raft::Dialect dialect) {
   if (lack.of == ValueKind::kKey) return phrase("no request so far would give the key that value");
   if (lack.of == ValueKind::kMembers) {
     return lack.entry ? phrase("nobody has asked for a change of members after {1}",
@@ -106,13 +106,15 @@ Phrase unasked_words(const Lack& lack) {
     return phrase("nothing has stopped {1} since it started", lack.node);
   if (lack.of == ValueKind::kMessage)
     return phrase("no fault has kept such a message from its receiver");
+  if (lack.of == ValueKind::kFirst && dialect == raft::Dialect::kFigure2)
+    return phrase("nothing has made {1} take such a snapshot", lack.node);
   if (lack.of == ValueKind::kFirst) return phrase("no leader has proposed such a compaction");
   return lack.of == ValueKind::kLog ? phrase("no leader has appended such an entry") : Phrase();
 }
 
 Phrase lack_words(const Lack& lack, const sim::ClusterView& view) {
   using enum ValueKind;
-  if (lack.kind == Lack::Kind::kUnasked) return unasked_words(lack);
+  if (lack.kind == Lack::Kind::kUnasked) return unasked_words(lack, view.config.dialect());
   if (lack.kind == Lack::Kind::kUncommitted)
     return phrase("a majority has had {1}, but that alone commits nothing",
                   lacking_entry_name(*lack.entry));
@@ -145,7 +147,7 @@ Phrase majority_principle() {
 }
 
 // What a value comes from, in general.
-Phrase principle_behind(const Lack& lack) {
+Phrase principle_behind(const Lack& lack, raft::Dialect dialect) {
   using enum ValueKind;
   if (lack.kind == Lack::Kind::kOnItsWay) return {};
   if (lack.kind == Lack::Kind::kUncommitted)
@@ -178,6 +180,8 @@ Phrase principle_behind(const Lack& lack) {
   }
   if (lack.of == kTerm && lack.kind == Lack::Kind::kValue)
     return phrase("a node learns of a newer term only from a message that reaches it (§5.1)");
+  if (lack.of == kLog && lack.kind == Lack::Kind::kUnasked && dialect == raft::Dialect::kFigure2)
+    return decisions::principle_of(decisions::usual_source(kLog, dialect));
   if (lack.of == kLog && lack.kind == Lack::Kind::kUnasked)
     return phrase("a heartbeat adds no entry to the log, and nor does a read without read=log");
   if (lack.of == kAnswer)
@@ -186,7 +190,7 @@ Phrase principle_behind(const Lack& lack) {
   if (lack.of == kTimer) return decisions::principle_of(decisions::usual_source(kTimer));
   const bool has_row =
       lack.of == kFirst || lack.of == kCommit || lack.of == kStored || lack.of == kSnapshot;
-  return has_row ? decisions::principle_of(decisions::usual_source(lack.of)) : Phrase();
+  return has_row ? decisions::principle_of(decisions::usual_source(lack.of, dialect)) : Phrase();
 }
 
 // Returns what the writes of a fault are called for as long as they last.
@@ -236,7 +240,7 @@ std::vector<std::string> remedies_of(const Ranking& ranking, const Walk& walk) {
   const bool is_disturbed =
       std::any_of(ranking.links.begin(), ranking.links.end(),
                   [](const Chosen& link) { return link.main->rank() == decisions::Rank::kFault; });
-  if (!is_disturbed) return names;
+  if (!is_disturbed || walk.view().config.is_figure_2()) return names;
   for (const Chosen& link : ranking.links) {
     for (const Decision* one : {link.main, link.before}) {
       if (one != nullptr) add_once(names, std::string(one->effect().prevented_by));
@@ -330,7 +334,8 @@ Chain chain_of(Walk& walk, bool keeps_rules) {
   recall(ranking.second);
   if (!walk.lacks().empty() &&
       (walk.lacks().front().of != ValueKind::kTimer || chain.principles.empty()))
-    add_principle(chain.principles, principle_behind(walk.lacks().front()));
+    add_principle(chain.principles,
+                  principle_behind(walk.lacks().front(), walk.view().config.dialect()));
   for (const Decision* decision : ranking.by_weight) {
     if (decision->nuance() != nullptr && !decision->command &&
         decision->rank() != decisions::Rank::kFault)
@@ -339,7 +344,7 @@ Chain chain_of(Walk& walk, bool keeps_rules) {
   for (const Lack& lack : walk.lacks()) {
     // That a timer has not fired matters only if nothing else is in the way.
     if (lack.of != ValueKind::kTimer || chain.principles.empty())
-      add_principle(chain.principles, principle_behind(lack));
+      add_principle(chain.principles, principle_behind(lack, walk.view().config.dialect()));
     // What each follower lacks adds nothing to the rule of the majority.
     if (lack.of == ValueKind::kMatch) break;
   }

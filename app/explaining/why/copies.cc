@@ -266,7 +266,10 @@ class Delivery {
   }
 
   NodeLine not_sent(const raft::Progress* progress) const {
-    if (progress != nullptr && progress->state == raft::ProgressState::kProbe) {
+    // In figure 2, a leader stays in that state after it has found the match.
+    const bool has_found = progress != nullptr && leader_.options.is_figure_2() &&
+                           progress->next == raft::next_index(progress->match);
+    if (progress != nullptr && progress->state == raft::ProgressState::kProbe && !has_found) {
       return say(
           Standing::kNotSentYet,
           phrase("{1} is still finding out where {2}'s log matches its own", leader_.id, node_.id));

@@ -211,7 +211,7 @@ class AttemptWords {
     if (const Fact* append = attempt_.appended) {
       add_event(answer_, append);
       waits_for({append->core.index, append->core.term});
-    } else if (moment_.is_built_in() &&  // an own core reads through its log
+    } else if (moment_.is_built_in() && !node_.options.is_figure_2() &&  // else reads use the log
                (sim::is_read(asked.operation) || asked.operation == sim::Operation::kReadIndex)) {
       waits_to_read();
     } else {

@@ -37,6 +37,7 @@ struct Plan {
   std::vector<Repair> repairs{};
   NodeId favourite{};
   bool by_transfer = false;
+  bool writes = false;  // a leader without an entry of its term gets one. etcd has a no-op for that
 };
 
 struct Found {
@@ -47,15 +48,19 @@ struct Found {
 // Returns the plans that steer elections, the mildest first.
 std::vector<Plan> steered_plans(const sim::ClusterView& view, const Question& question,
                                 const std::vector<Repair>& repairs) {
+  const bool is_figure_2 = view.config.is_figure_2();
+  if (question.asks == Asks::kNotLeader && is_figure_2)
+    return {{repairs, question.node}, {repairs, question.node, false, true}};
   if (question.asks == Asks::kNotLeader)
     return {{repairs, question.node, true}, {repairs, question.node, false}};
-  if (question.entry.term.value == 0) return {};
+  std::vector<Plan> plans, sheltered;
+  if (is_figure_2) plans.push_back({.repairs = repairs, .writes = true});
+  if (question.entry.term.value == 0) return plans;
   const std::deque<Fact> no_facts;
   const Moment moment{view, no_facts};
-  std::vector<Plan> plans, sheltered;
   for (const NodeView& node : view.nodes) {
     if (!has_entry(moment, node, question.entry)) continue;
-    plans.push_back({repairs, node.id});
+    plans.push_back({repairs, node.id, false, is_figure_2});
     const auto shelter = shelter_for(moment, node);
     if (!shelter) continue;
     sheltered.push_back(plans.back());
@@ -93,7 +98,10 @@ class Try {
     const sim::Instant end = began_.at + std::min(longest, sim::ticks(kTimeoutsOfTry * timeout_));
     while (!is_reached()) {
       if (now() >= end || is_over()) return std::nullopt;
-      wait_until(plan.favourite == raft::kNoNode ? end : std::min(end, now() + steer(plan)));
+      if (plan.writes) write_at_new_leader();
+      sim::Instant next = plan.writes ? std::min(end, now() + kShortPause) : end;
+      if (plan.favourite != raft::kNoNode) next = std::min(end, now() + steer(plan));
+      wait_until(next);
     }
     const sim::Duration length{(now() - began_.at).millis + deeds_.size() * kLengthOfDeed.millis};
     if (length > longest) return std::nullopt;
@@ -141,6 +149,17 @@ class Try {
     noted_ = now();
     steps_.push_back({command, {}});
     return true;
+  }
+
+  void write_at_new_leader() {
+    const NodeView* leader = cluster_.nodes_view().node(cluster_.nodes_view().leader);
+    if (leader == nullptr || analysis::term_in_log(*leader, leader->last) == leader->term ||
+        std::exchange(written_in_, leader->term) == leader->term)
+      return;
+    sim::Request put;
+    put.key = put.value = "new";
+    put.via = leader->id;
+    if (act(put)) mention(phrase("write a value at {1}", put.via));
   }
 
   // Does the next thing that brings the favourite into the lead. Returns how long to wait then.
@@ -270,7 +289,7 @@ class Try {
   raft::Term first_term_;
   std::uint64_t timeout_ = 1;  // the longest election timeout, in ticks
   std::uint64_t elections_ = 0;
-  raft::Term promoted_in_;
+  raft::Term promoted_in_, written_in_;
   std::vector<scenario::Statement> steps_;
   std::vector<Phrase> deeds_;
   Phrase last_deed_;

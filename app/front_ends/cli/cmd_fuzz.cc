@@ -13,6 +13,7 @@
 #include "app/front_ends/cli/step_command.h"
 #include "app/front_ends/cli/system.h"
 #include "app/front_ends/cli/written_files.h"
+#include "app/simulation/cluster/dialect.h"
 #include "app/simulation/decisions/rules.h"
 #include "app/simulation/own_core/answer.h"
 #include "app/simulation/own_core/program.h"
@@ -20,6 +21,7 @@
 #include "app/support/characters/json_writer.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/os/paths.h"
+#include "app/support/words/error.h"
 #include "storage/plain_database.h"
 
 namespace cli {
@@ -41,8 +43,9 @@ struct Campaign {
 
   // What a child needs to know.
   void carry(session::Parcel& parcel) {
-    auto& [unused, ticks, profile, mistake, core, rules] = spec;
-    parcel(ticks, profile, mistake, core, rules, each_profile, first, step, folder, reached);
+    auto& [unused, ticks, profile, mistake, core, rules, dialect] = spec;
+    parcel(ticks, profile, mistake, core, rules, dialect, each_profile, first, step, folder,
+           reached);
   }
   std::uint64_t seed(std::uint64_t number) const { return first + step * number; }
   RunSpec run(std::uint64_t number) const {
@@ -83,6 +86,24 @@ Status read_seeds(const Arguments& arguments, Campaign& out) {
   return ok();
 }
 
+// Reads --dialect, and checks that the rest of `spec` exists in it.
+Status read_dialect(const Arguments& arguments, RunSpec& spec) {
+  const auto name = arguments.value("--dialect");
+  if (!name) return ok();
+  spec.dialect = sim::dialect_of(*name);
+  if (!spec.dialect) return bad_value("--dialect", "etcd or figure-2", *name);
+  if (!spec.core.empty()) return usage_error("--dialect is for the built-in core, not for --core");
+  sim::ClusterConfig config = sim::with_dialect({}, *spec.dialect);
+  config.rules = spec.rules;
+  Status fits = sim::check_dialect(config);
+  if (fits && spec.mistake)
+    fits = sim::check_dialect(config, sim::SetMistake{*spec.mistake, true, {}});
+  if (fits && spec.profile == fuzz::Profile::kMembership)
+    fits = sim::check_dialect(config, sim::Change{});
+  if (fits) return ok();
+  return usage_error(words::brief_of(fits.error()).english() + "; use --dialect etcd");
+}
+
 Result<Campaign> read_campaign(const Arguments& arguments) {
   Campaign out;
   RAFT_TRY(read_seeds(arguments, out));
@@ -115,6 +136,7 @@ Result<Campaign> read_campaign(const Arguments& arguments) {
     const auto program = own::Program::of_command(out.spec.core);
     if (!program) return usage_error("--core: " + program.error().message);
   }
+  RAFT_TRY(read_dialect(arguments, out.spec));
   RAFT_TRY_ASSIGN(const auto jobs, arguments.number("--jobs", 1, 1000, " processes"));
   out.jobs = jobs.value_or(core_count());
   RAFT_TRY_ASSIGN(out.folder, arguments.path("--out", "folder"));

@@ -235,6 +235,8 @@ constexpr std::array kFuzzOptions = {
         "takes the next of these for each seed; apply is all with slow state machines; swarm "
         "draws the nodes, options and commands of each seed"},
     OptionSpec{"--rules", "N", "play by the rules of this older model"},
+    OptionSpec{"--dialect", "D",
+               "etcd, or figure-2 for the Raft of the paper (default: etcd; swarm draws both)"},
     OptionSpec{"--reached", "", "say how often each option, command and rule was reached"},
     OptionSpec{"--mistake", "M", "switch on this classic mistake from the start"},
     OptionSpec{"--core", "CMD", "run this program, your own Raft, in each node"},

@@ -10,6 +10,7 @@
 #include "app/front_ends/window/state/layout.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"
 #include "app/front_ends/window/widgets/widgets.h"
+#include "app/simulation/cluster/dialect.h"
 #include "app/support/characters/printable.h"
 #include "app/support/words/server_names.h"
 
@@ -68,6 +69,8 @@ std::string App::title() {
   if (has_seed && file.empty()) file = tr("Run");
   std::string text = file.empty() ? "" : characters::printable(file) + " · ";
   if (has_seed) text += tr("seed {1}", view().config.seed) + " · ";
+  if (has_seed && view().config.is_figure_2())
+    text += sim::dialect_words(view().config.dialect()).text() + " · ";
   return text + "Raftarium";
 }
 

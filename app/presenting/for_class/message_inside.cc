@@ -11,6 +11,7 @@
 #include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/messages.h"
+#include "app/simulation/cluster/dialect.h"
 #include "app/simulation/teller/labels.h"
 #include "app/support/words/tr.h"
 #include "raft/quorum.h"
@@ -75,7 +76,8 @@ class MessageReader {
     only.messages = {message};
     seen_ = covers_.seen(only).messages.front();
     if (paper_ != nullptr)
-      type_ = analysis::is_reply_type(message.type) ? paper_->reply : paper_->request;
+      type_ = sim::handled_as(
+          analysis::is_reply_type(message.type) ? paper_->reply : paper_->request, dialect());
   }
 
   CloseUp read() {
@@ -139,6 +141,7 @@ class MessageReader {
   bool is_answered() const {
     return from_.end != nullptr && explain::reply_to(from_.stage.facts(), *from_.end) != nullptr;
   }
+  raft::Dialect dialect() const { return from_.stage.view().config.dialect(); }
   bool has_own_core() const { return from_.stage.view().config.program != nullptr; }
   // A trial must not call the user's program, because that call would not be part of the run.
   bool reaches_core() const {
@@ -177,7 +180,7 @@ class MessageReader {
     out_.route = tr("from {1} to {2}", sender_, receiver_);
     if (analysis::is_reply_type(whole_.type))
       out_.route = tr("reply from {1} to {2}", sender_, receiver_);
-    if (type_ == MessageType::kHeartbeat)
+    if (whole_.type == "heartbeat")
       out_.route = tr("heartbeat from {1} to {2}", sender_, receiver_);
     // A message whose content is not known still has the names of its fields.
     raft::Message content{.type = type_,
@@ -190,7 +193,8 @@ class MessageReader {
       if (seen_.snapshot != nullptr) named = {seen_.snapshot->index, seen_.snapshot->term, {}, {}};
       content.snapshot = std::make_shared<const raft::Snapshot>(std::move(named));
     }
-    for (const step::Field& field : step::paper_fields(content)) add_field(field, content);
+    for (const step::Field& field : step::paper_fields(content, dialect()))
+      add_field(field, content);
     // The entries stand last, beside the entry before them.
     if (type_ == MessageType::kAppend)
       std::rotate(out_.fields.begin() + 2, out_.fields.end() - 1, out_.fields.end());
@@ -335,7 +339,8 @@ class MessageReader {
     // The reply to an old leader may say nothing but its term.
     answer.refuses = reply.reject || (whole_.term.value != 0 && reply.term > whole_.term);
     answer.says_yes_or_no =
-        (of_vote || reply.type == MessageType::kAppendReply) && answer.refuses == reply.reject;
+        (of_vote || sim::handled_as(reply.type, dialect()) == MessageType::kAppendReply) &&
+        answer.refuses == reply.reject;
     answer.field = "term: " + std::to_string(reply.term.value);
     if (answer.says_yes_or_no)
       answer.field =

@@ -166,6 +166,7 @@ class InsideReader {
     if (explain::hides_crash(node_)) return;
     out_.disk.term_and_vote =
         told_term_and_vote(file.hard_state.term, file.hard_state.vote, node_.unknown);
+    if (node_.options.is_figure_2()) return;  // its disk has no commit index
     out_.disk.commit = figure_if_told(file.hard_state.commit.value, node_.unknown.commit);
   }
 
@@ -283,7 +284,9 @@ class InsideReader {
     if (!memory.lost) memory.remark = tr("lost in a crash");
     if (memory.lost && disk.commit > 0U && !disk.faulty)
       memory.remark = tr("a restart begins at the commit hint");
-    if (memory.lost && disk.commit && memory.commit > disk.commit)
+    const std::optional<std::uint64_t> kept =
+        node_.options.is_figure_2() && disk.log ? disk.log->compacted : disk.commit;
+    if (memory.lost && kept && memory.commit > kept)
       memory.remark = tr("{1} no longer knows that entry {2} is committed",
                          name_in(from_.content, node_.id), *memory.commit);
   }

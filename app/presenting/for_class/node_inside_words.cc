@@ -91,7 +91,9 @@ std::vector<Phrase> crashed_clauses(const NodeSources& from, const NodeCloseUp& 
   if (!from.node.foretells || inside.disk.faulty || !inside.disk.log) return clauses;
   if (clauses.empty() && before != nullptr && !from.stage.covers().any() &&
       from.node.mistakes.list().empty())
-    return {phrase("a restart finds its term, its vote, its log and its store")};
+    return {from.node.options.is_figure_2()
+                ? phrase("a restart finds its term, its vote and its log")
+                : phrase("a restart finds its term, its vote, its log and its store")};
   const sim::ClusterView& view = from.stage.view();
   if (clauses.size() != 1 || lost.stretches.empty() || view.config.program != nullptr)
     return clauses;

@@ -79,6 +79,7 @@ std::optional<picture::Progress> progress_at_desk(const sim::ClusterView& view,
   picture::Progress progress{known->match.value, known->next.value, kSnapshot};
   if (known->state == raft::ProgressState::kProbe) progress.sending = kProbes;
   if (known->state == raft::ProgressState::kReplicate) progress.sending = kEntries;
+  if (view.config.is_figure_2() && progress.sending != kSnapshot) progress.sending = kUntold;
   if (view.config.program == nullptr) return progress;
   progress.sending = kUntold;
   return known->recently_active ? std::optional(progress) : std::nullopt;

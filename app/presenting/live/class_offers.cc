@@ -143,7 +143,7 @@ std::vector<QuickOffer> class_bar_offers(const sim::ClusterView& view, raft::Nod
   if (!bar.heal.command || (!has_cut && !sees_holds))
     bar.heal = {"heal", tr("Heal"), tr("No link is cut")};
   // With the last applied entry, a follower that has missed only one write needs a snapshot, too.
-  if (bar.compact.command)
+  if (bar.compact.command && !view.config.is_figure_2())
     bar.compact.command = sim::Compact{view.leader, view.node(view.leader)->applied.value};
   return {aimed_offer(view, chosen, next_write(view)), aimed_offer(view, chosen, next_read(view)),
           bar.partition, bar.heal, bar.compact};
@@ -162,11 +162,12 @@ bool is_changing_members(const sim::ClusterView& view) {
 
 std::vector<QuickOffer> class_member_offers(const sim::ClusterView& view) {
   const sim::NodeView* leader = node_at_work(view, view.leader);
-  if (leader != nullptr && !is_changing_members(view))
-    return {remove_node_offer(*leader), add_node_offer(view, *leader)};
-  const std::string why = leader == nullptr
-                              ? tr("Only a running leader can change the members. Try Play")
-                              : tr("The last change of members is not applied yet. Try Play");
+  std::string why = why_not_in_dialect(view, sim::Change{});
+  if (why.empty() && leader == nullptr)
+    why = tr("Only a running leader can change the members. Try Play");
+  if (why.empty() && is_changing_members(view))
+    why = tr("The last change of members is not applied yet. Try Play");
+  if (why.empty()) return {remove_node_offer(*leader), add_node_offer(view, *leader)};
   return {{"remove-node", tr("Remove a node"), why}, {"add-node", tr("Add a node"), why}};
 }
 

@@ -44,7 +44,7 @@ Outlook outlook_of_majority(const ClusterView& view, const NodeView& node,
 // A node that has lost confirmed entries halts when a heartbeat tells it to commit them.
 Obstacle at_storage(const ClusterView& view, const NodeView& node) {
   const auto asks_too_much = [&](const sim::MessageView& one) {
-    return one.to.node == node.id && one.message != nullptr &&
+    return one.to.node == node.id && one.message != nullptr && !node.options.is_figure_2() &&
            one.message->type == raft::MessageType::kHeartbeat && one.message->commit > node.last;
   };
   const auto counts_too_much = [&](const NodeView& leader) {

@@ -160,6 +160,8 @@ bool stays_behind(const ClusterView& view, const NodeView& leader, const NodeVie
     return false;
   const raft::Progress* known = progress_of(leader, node.id);
   const bool searches = known != nullptr && known->state != raft::ProgressState::kReplicate &&
+                        (!leader.options.is_figure_2() ||
+                         known->next > raft::next_index(node.last) || known->next < leader.first) &&
                         raft::next_index(node.last) < leader.commit;
   return searches || std::none_of(view.messages.begin(), view.messages.end(), [&](const auto& one) {
            return goes(one, leader.id, node.id) && one.message != nullptr &&

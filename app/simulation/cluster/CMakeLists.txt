@@ -14,6 +14,7 @@ raftarium_library(sim
   command.cc
   committed_terms.cc
   config.cc
+  dialect.cc
   digest.cc
   fact.cc
   first_members.cc

@@ -4,10 +4,13 @@
 #include <utility>
 
 #include "app/simulation/cluster/cluster_state.h"
+#include "app/simulation/cluster/dialect.h"
 #include "app/simulation/cluster/first_members.h"
+#include "app/support/words/error.h"
 #include "raft/assert.h"
 #include "raft/node_name.h"
 #include "storage/plain_database.h"
+#include "storage/schema.h"
 
 namespace sim {
 namespace {
@@ -34,6 +37,28 @@ std::optional<raft::ConfState> first_members_of(
   return first_members(stores);
 }
 
+// Refuses a database of the other dialect. What its tables hold means something else there.
+Status check_stored_dialect(const ClusterConfig& config, NodeId node, std::string_view database) {
+  const std::optional<raft::Dialect> stored = storage::dialect_of_database(database);
+  if (!stored || stored == config.dialect()) return ok();
+  return words::invalid(
+      words::phrase("the database of {1} comes from the other Raft; to go on with it, begin the "
+                    "scenario with: dialect {2}",
+                    raft::node_name(node), dialect_name(*stored)));
+}
+
+Status check_stored_dialects(const ClusterConfig& config,
+                             const std::vector<std::string>& databases) {
+  for (std::uint64_t id = 1; id <= kMaxNodes; ++id) {
+    if (id <= databases.size()) RAFT_TRY(check_stored_dialect(config, {id}, databases[id - 1]));
+    if (config.disk_directory.empty()) continue;
+    const std::string file = config.disk_directory + "/" + storage::NodeStore::file_name({id});
+    if (const auto bytes = storage::NodeStore::file_bytes(file))
+      RAFT_TRY(check_stored_dialect(config, {id}, *bytes));
+  }
+  return ok();
+}
+
 }  // namespace
 
 Cluster::Cluster(std::unique_ptr<State> state) : state_(std::move(state)) {}
@@ -51,6 +76,7 @@ Result<Cluster> Cluster::boot(ClusterConfig config, const std::vector<std::strin
     return Error{Code::kInvalidArgument,
                  "boot lines draw new databases, so they go with neither disk-images nor --disk"};
   }
+  RAFT_TRY(check_dialect(config));
   config.options.resize(kMaxNodes);
   auto state = std::make_unique<State>();
   state->first_options = config.options.front();
@@ -59,8 +85,10 @@ Result<Cluster> Cluster::boot(ClusterConfig config, const std::vector<std::strin
   state->network_rng = raft::Rng(state->config.seed, static_cast<std::uint64_t>(Stream::kNetwork));
   if (!state->config.disk_directory.empty()) {
     RAFT_TRY_ASSIGN(state->folder, storage::FolderLock::hold(state->config.disk_directory));
-    state->stored_members = storage::members_in(state->config.disk_directory, kMaxNodes);
   }
+  RAFT_TRY(check_stored_dialects(state->config, databases));
+  if (!state->config.disk_directory.empty())
+    state->stored_members = storage::members_in(state->config.disk_directory, kMaxNodes);
   for (std::uint64_t i = 1; i <= state->config.nodes; ++i) {
     NodeSlot& slot = state->add_node({i});
     if (i <= databases.size() && !databases[i - 1].empty()) {

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "app/simulation/cluster/cluster_state.h"
+#include "app/simulation/cluster/dialect.h"
 #include "app/simulation/cluster/message_pattern.h"
 #include "app/support/words/error.h"
 #include "raft/node_name.h"
@@ -100,6 +101,7 @@ class Executor {
   }
 
   Status operator()(const Compact& command) {
+    if (state_.config.is_figure_2()) return compact_alone(command.node);
     if (command.node == raft::kNoNode) {
       RAFT_TRY_ASSIGN(const NodeId leader, leader_that_runs());
       return (*this)(Compact{leader, command.to});
@@ -418,6 +420,19 @@ class Executor {
     return slot;
   }
 
+  // The node takes a snapshot of its own. Without a node, each one that runs does.
+  Status compact_alone(NodeId node) {
+    if (node != raft::kNoNode) RAFT_TRY(check_runs(node));
+    for (const auto& one : state_.nodes) {
+      if (!state_.runs(*one) || (node != raft::kNoNode && one->id != node)) continue;
+      state_.cause = 0;
+      NodeSlot& slot = acting(one->id);
+      RAFT_TRY(slot.server->compact({}));
+      state_.maintain(slot);
+    }
+    return ok();
+  }
+
   // Passes changed options and mistakes to the running nodes.
   void reconfigure() {
     for (auto& slot : state_.nodes) {
@@ -597,6 +612,7 @@ class Executor {
 }  // namespace
 
 Status Cluster::State::carry_out(const Command& command) {
+  RAFT_TRY(check_dialect(config, command));
   return std::visit(Executor(*this), command);
 }
 

@@ -42,6 +42,7 @@ Result<std::unique_ptr<storage::NodeStore>> Cluster::State::open_store(NodeSlot&
   NodeStore::Options options;
   options.rot_truncates = slot.mistakes.has(raft::Mistake::kRotTruncates);
   options.mistakes = with_bugs_of(config.rules);
+  options.dialect = config.dialect();
   if (watchers != nullptr && watchers->watches_sql()) options.watcher = &watchers->of(slot.id);
   auto store = on_file ? NodeStore::open(slot.file, options) : NodeStore::open(slot.disk, options);
   if (!store && store.error().code == Code::kNotFound) {
@@ -66,8 +67,8 @@ Status Cluster::State::write_drawn_database(NodeSlot& slot) const {
     write.entries.push_back(std::make_shared<const raft::Entry>(
         raft::Entry{term, index, raft::EntryType::kNormal, kv::encode(command)}));
   }
-  RAFT_TRY_ASSIGN(const auto store,
-                  storage::NodeStore::create(slot.disk, boot_configuration(), {}));
+  RAFT_TRY_ASSIGN(const auto store, storage::NodeStore::create(slot.disk, boot_configuration(),
+                                                               {.dialect = config.dialect()}));
   RAFT_TRY(store->write_log(write));
   slot.disk.complete_all();
   return ok();

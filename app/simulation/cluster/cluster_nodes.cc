@@ -115,6 +115,7 @@ raft::Config Cluster::State::core_config(const NodeSlot& slot) const {
   core.conf_change_validation = options.conf_change_validation;
   core.answer_old_terms = options.answer_old_terms;
   core.equal_timeouts = options.equal_timeouts;
+  core.dialect = options.dialect;
   core.peer_checks_quorum = std::any_of(nodes.begin(), nodes.end(), [this](const auto& other) {
     return options_of(other->id).check_quorum;
   });
@@ -381,7 +382,7 @@ void Cluster::State::work_off(NodeSlot& slot) {
           write.hard_state = stored->hard_state;
         }
       }
-      write.applied = server.applied();
+      write.applied = config.is_figure_2() ? store.applied() : server.applied();
       if (round->installed) {
         tell_note(slot, {.kind = kv::NoteKind::kPlacedSnapshot, .entry = round->installed->index},
                   caused_by);

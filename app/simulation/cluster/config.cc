@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "app/simulation/cluster/cluster_state.h"
+#include "app/simulation/cluster/dialect.h"
 #include "app/support/words/error.h"
 #include "app/support/words/tr.h"
 #include "raft/node_name.h"
@@ -48,6 +49,7 @@ struct OptionOf {
   bool (*set)(Of&, std::string_view);
   std::string (*print)(const Of&);
   bool of_core = false;  // see is_core_option()
+  bool of_etcd = false;  // the dialect figure-2 allows only its default
 };
 using Option = OptionOf<NodeOptions>;
 using ClusterOption = OptionOf<ClusterConfig>;
@@ -80,6 +82,11 @@ constexpr Option switch_option(std::string_view key) {
 
 constexpr Option core_only(Option option) {
   option.of_core = true;
+  return option;
+}
+
+constexpr Option etcd_only(Option option) {
+  option.of_etcd = true;
   return option;
 }
 
@@ -120,39 +127,40 @@ constexpr std::array kOptions = {
     number_option<&O::heartbeat_tick, 1>("heartbeat-tick",
                                          tr_later("a number of ticks from 1, below election-tick")),
     core_only(switch_option<&O::equal_timeouts>("equal-timeouts")),
-    core_only(switch_option<&O::pre_vote>("pre-vote")),
-    core_only(switch_option<&O::check_quorum>("check-quorum")),
+    etcd_only(core_only(switch_option<&O::pre_vote>("pre-vote"))),
+    etcd_only(core_only(switch_option<&O::check_quorum>("check-quorum"))),
     core_only(number_option<&O::max_size_per_message, 0>("max-size-per-msg",
                                                          tr_later("a number of bytes"))),
-    core_only(number_option<&O::max_inflight, 1>("max-inflight",
-                                                 tr_later("a number of messages, at least 1"))),
-    core_only(number_option<&O::max_inflight_bytes, 0>(
-        "max-inflight-bytes", tr_later("a number of bytes, 0 for no limit"))),
-    core_only(number_option<&O::max_uncommitted_size, 0>(
-        "max-uncommitted-size", tr_later("a number of bytes, 0 for no limit"))),
+    etcd_only(core_only(number_option<&O::max_inflight, 1>(
+        "max-inflight", tr_later("a number of messages, at least 1")))),
+    etcd_only(core_only(number_option<&O::max_inflight_bytes, 0>(
+        "max-inflight-bytes", tr_later("a number of bytes, 0 for no limit")))),
+    etcd_only(core_only(number_option<&O::max_uncommitted_size, 0>(
+        "max-uncommitted-size", tr_later("a number of bytes, 0 for no limit")))),
     core_only(number_option<&O::max_committed_size, 0>(
         "max-committed-size", tr_later("a number of bytes, 0 for no limit"))),
     core_only(switch_option<&O::fast_backtracking>("fast-backtracking")),
-    core_only({"read-mode", tr_later("safe or lease"), set_read_mode,
-               [](const O& o) {
-                 return std::string(o.read_mode == raft::ReadMode::kLease ? "lease" : "safe");
-               }}),
-    core_only(switch_option<&O::proposal_forwarding>("proposal-forwarding")),
-    core_only(switch_option<&O::step_down_on_removal>("step-down-on-removal")),
-    core_only(switch_option<&O::conf_change_validation>("conf-change-validation")),
-    core_only(switch_option<&O::answer_old_terms>("answer-old-terms")),
+    etcd_only(core_only({"read-mode", tr_later("safe or lease"), set_read_mode,
+                         [](const O& o) {
+                           return std::string(o.read_mode == raft::ReadMode::kLease ? "lease"
+                                                                                    : "safe");
+                         }})),
+    etcd_only(core_only(switch_option<&O::proposal_forwarding>("proposal-forwarding"))),
+    etcd_only(core_only(switch_option<&O::step_down_on_removal>("step-down-on-removal"))),
+    etcd_only(core_only(switch_option<&O::conf_change_validation>("conf-change-validation"))),
+    etcd_only(core_only(switch_option<&O::answer_old_terms>("answer-old-terms"))),
     number_option<&O::log_gc_count, 0>("log-gc-count", tr_later("a number of entries, 0 for none")),
     number_option<&O::log_gc_bytes, 0>("log-gc-bytes", tr_later("a number of bytes, 0 for none")),
     number_option<&O::session_limit, 0>("session-limit",
                                         tr_later("a number of sessions, 0 for no limit")),
     number_option<&O::snapshot_chunk, 1>("snapshot-chunk",
                                          tr_later("a number of bytes, at least 1")),
-    number_option<&O::snapshot_window, 1>("snapshot-window",
-                                          tr_later("a number of chunks, at least 1")),
-    number_option<&O::snapshot_streams, 0>("snapshot-streams",
-                                           tr_later("a number of transfers, 0 for no limit")),
-    number_option<&O::snapshot_rate, 0>("snapshot-rate",
-                                        tr_later("a number of bytes a tick, 0 for no limit")),
+    etcd_only(number_option<&O::snapshot_window, 1>("snapshot-window",
+                                                    tr_later("a number of chunks, at least 1"))),
+    etcd_only(number_option<&O::snapshot_streams, 0>(
+        "snapshot-streams", tr_later("a number of transfers, 0 for no limit"))),
+    etcd_only(number_option<&O::snapshot_rate, 0>(
+        "snapshot-rate", tr_later("a number of bytes a tick, 0 for no limit"))),
     latency_option<&O::sync_latency>("sync-latency"),
     core_only(latency_option<&O::apply_latency>("apply-latency")),
     Option{"tick-phase", tr_later("random or aligned"), set_tick_phase,
@@ -183,6 +191,26 @@ Error bad_value(std::string_view key, std::string_view value, std::string_view e
 
 }  // namespace
 
+ClusterConfig with_dialect(ClusterConfig config, raft::Dialect dialect) {
+  if (config.dialect() == dialect) return config;
+  NodeOptions usual;
+  if (dialect == raft::Dialect::kFigure2) {
+    usual.fast_backtracking = false;
+    usual.answer_old_terms = true;
+    usual.snapshot_window = 1;
+    usual.snapshot_streams = 0;
+  }
+  config.options.resize(kMaxNodes);
+  for (NodeOptions& options : config.options) {
+    options.dialect = dialect;
+    options.fast_backtracking = usual.fast_backtracking;
+    for (const Option& option : kOptions) {
+      if (option.of_etcd) option.set(options, option.print(usual));
+    }
+  }
+  return config;
+}
+
 ClusterConfig with_visible_applying(ClusterConfig config) {
   for (NodeOptions& options : config.options)
     options.apply_latency = config.program ? Duration{} : kVisibleApplyLatency;
@@ -198,6 +226,11 @@ bool ignores_apply_latency(const ClusterConfig& config) {
 bool is_core_option(std::string_view key) {
   return std::any_of(kOptions.begin(), kOptions.end(),
                      [key](const Option& option) { return option.key == key && option.of_core; });
+}
+
+bool is_fixed_in_figure_2(std::string_view key) {
+  return std::any_of(kOptions.begin(), kOptions.end(),
+                     [key](const Option& option) { return option.key == key && option.of_etcd; });
 }
 
 Status set_option(ClusterConfig& config, raft::NodeId node, std::string_view key,
@@ -230,6 +263,10 @@ Status set_option(ClusterConfig& config, raft::NodeId node, std::string_view key
     if (node != raft::kNoNode && node.value != i + 1) continue;
     NodeOptions& options = changed.options[i];
     if (!option->set(options, value)) return bad_value(key, value, option->expects);
+    if (option->of_etcd && config.is_figure_2() && options != config.options[i]) {
+      return needs_etcd(
+          phrase("{1} is always {2} in the paper's Raft", key, option->print(config.options[i])));
+    }
     if (options.election_tick <= options.heartbeat_tick) {
       return bad_value(key, value, tr_later("election-tick above heartbeat-tick"));
     }

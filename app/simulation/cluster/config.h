@@ -52,6 +52,9 @@ struct NodeOptions {
   bool aligned_ticks = false;  // `set tick-phase aligned`
   bool power_safe_overwrite = false;
   bool equal_timeouts = false;  // it also aligns the ticks
+  // It is the same for all nodes, and no `set` changes it. See with_dialect().
+  raft::Dialect dialect = raft::Dialect::kEtcd;
+  bool is_figure_2() const { return dialect == raft::Dialect::kFigure2; }
   bool operator==(const NodeOptions&) const = default;
 };
 
@@ -77,8 +80,16 @@ struct ClusterConfig {
   std::shared_ptr<own::Program> program;
   // The `boot` lines, by node. If there are any, all nodes boot from the drawing.
   std::vector<Boot> boots;
+  raft::Dialect dialect() const {
+    return options.empty() ? raft::Dialect::kEtcd : options.front().dialect;
+  }
+  bool is_figure_2() const { return dialect() == raft::Dialect::kFigure2; }
   bool operator==(const ClusterConfig&) const = default;
 };
+
+// Returns `config` in that dialect. If that is another one, each option that the dialects treat
+// differently gets its default there.
+ClusterConfig with_dialect(ClusterConfig config, raft::Dialect dialect);
 
 // The apply-latency of a new run that somebody watches. It shows that commit and apply are two
 // steps.
@@ -105,6 +116,9 @@ std::vector<OptionValue> option_values(const ClusterConfig& config, raft::NodeId
 
 // True if only the built-in core has the option, so it cannot be set for a user's program.
 bool is_core_option(std::string_view key);
+
+// True if the dialect figure-2 allows only one value of the option.
+bool is_fixed_in_figure_2(std::string_view key);
 
 // True if every node has conf-change-validation on.
 bool validates_changes(const ClusterConfig& config);

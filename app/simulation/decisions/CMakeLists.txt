@@ -4,6 +4,7 @@ raftarium_library(decisions
   core_rules.cc
   decision.cc
   fact_writes.cc
+  figure_2_rules.cc
   follow.cc
   reasons.cc
   record.cc

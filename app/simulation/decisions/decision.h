@@ -59,7 +59,7 @@ struct Decision {
   std::uint64_t fact = 0;  // the fact that tells it best; 0: none
   Span facts;              // the ids of all facts that belong to it
 
-  const RuleInfo& info() const { return info_of(rule); }
+  const RuleInfo& info() const { return info_of(rule, seen.dialect); }
   const Effect& effect() const { return answer ? info().yes : info().no; }
   Rank rank() const;
   // Returns null unless this is a notable case of its rule.

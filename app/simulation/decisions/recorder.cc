@@ -314,7 +314,8 @@ Segment boot_decisions(const sim::ClusterView& booted, const std::vector<sim::Fa
       take(recorder);
     }
   };
-  set(raft::kNoNode, sim::option_values({}, raft::kNoNode));
+  set(raft::kNoNode,
+      sim::option_values(sim::with_dialect({}, booted.config.dialect()), raft::kNoNode));
   for (const sim::NodeView& node : booted.nodes)
     set(node.id, sim::option_values(booted.config, raft::kNoNode));
   for (const sim::Fact& start : starts) {

@@ -45,6 +45,7 @@ inline constexpr Kinds kStoredValues =
 inline constexpr const char* kReadNeedsMajority = tr_later("a leader answers a read only after a majority has confirmed that it still leads, and only with what is committed (§8)");
 inline constexpr const char* kStoresBeforeAnswer = tr_later("a copy counts only once it is on the disk, and a write to the disk takes time (figure 2)");
 inline constexpr const char* kPauseKeepsState = tr_later("a paused node keeps its state, but its clock stands still and it handles no message");
+inline constexpr const char* kCompactsAlone = tr_later("each node takes its own snapshots, which cover the entries that it has applied (§7)");
 inline constexpr const char* kFailedWriteHalts = tr_later("a node halts after a failed write, because it cannot know what its disk holds");
 // clang-format on
 

@@ -84,7 +84,7 @@ Values own_vote(const Seen& seen) {
     return {phrase("A pre-vote for a later term binds nobody.")};
   if (seen.vote != raft::kNoNode)
     return {phrase("{1} has voted for {2} in term {3}.", seen.node, seen.vote, seen.term)};
-  if (seen.leader != raft::kNoNode)
+  if (seen.leader != raft::kNoNode && seen.dialect == raft::Dialect::kEtcd)
     return {phrase("{1} follows {2} in term {3}.", seen.node, seen.leader, seen.term)};
   return {phrase("{1} has not voted in term {2}.", seen.node, seen.term)};
 }
@@ -325,6 +325,7 @@ Values of_leader(raft::Rule rule, const Seen& seen) {
               compared(in_paper("next", seen.next), in_paper("first", seen.first)),
               phrase("the log begins at {1}", seen.first)};
     case kSnapshotNotMade:
+      if (seen.dialect == raft::Dialect::kFigure2) return {};
       return {phrase("A later reply of {1} causes the next try.", raft::NodeId{seen.number})};
     case kChangePending:
       return {phrase("A change must wait for entry {1}. The log is applied up to {2}.", seen.number,
@@ -365,6 +366,11 @@ Values standing(const Seen& seen) {
 // Says why a leader whose log is too long has chosen this index.
 Values chosen_compaction(const Seen& seen) {
   const std::uint64_t count = seen.number, through = seen.second;
+  const words::Phrase length =
+      seen.limit > 0 && count >= seen.limit
+          ? phrase("{1} applied entries have reached log-gc-count {2}.", count, seen.limit)
+          : phrase("{1} applied entries have reached log-gc-bytes.", count);
+  if (seen.dialect == raft::Dialect::kFigure2) return {length};
   words::Phrase why =
       phrase("The proposal spares {1}, the leader's last applied entry.", seen.applied);
   raft::Index least = raft::previous_index(seen.applied);
@@ -378,10 +384,6 @@ Values chosen_compaction(const Seen& seen) {
                     "rounded up: {3}.",
                     peer, least, seen.applied.value - through);
   }
-  const words::Phrase length =
-      seen.limit > 0 && count >= seen.limit
-          ? phrase("{1} applied entries have reached log-gc-count {2}.", count, seen.limit)
-          : phrase("{1} applied entries have reached log-gc-bytes.", count);
   return {phrase("{1} {2} So it compacts up to {3}.", length, why, through), {}, why};
 }
 
@@ -425,7 +427,11 @@ Values of_server(kv::Rule rule, const Seen& seen) {
       return {phrase("It was entry {1}, of term {2}.", first, second)};
     case kLogTooLong:
       return chosen_compaction(seen);
+    case kSavesSnapshot:
+      return {phrase("The snapshot covers all applied entries: up to {1}.", first)};
     case kCompactsOnOrder:
+      if (seen.dialect == raft::Dialect::kFigure2)
+        return {phrase("It has applied up to {1}.", second)};
       if (first == 0) return {phrase("The command names entry {1}.", second)};
       return {phrase("The command names no entry, so all before applied {1} go: up to {2}.",
                      seen.applied, second)};

@@ -25,14 +25,18 @@ std::span<const RuleInfo> rule_table() {
   return kBoth;
 }
 
-const RuleInfo& info_of(AnyRule rule) {
+const RuleInfo& info_of(AnyRule rule, raft::Dialect dialect) {
   static const std::array kTables = {core_rules(), server_rules(), world_rules()};
   const auto place = std::visit([](auto one) { return static_cast<std::size_t>(one); }, rule);
-  return kTables.at(rule.index())[place];
+  if (dialect == raft::Dialect::kEtcd || std::holds_alternative<WorldRule>(rule))
+    return kTables.at(rule.index())[place];
+  return figure_2_rules()[place +
+                          (std::holds_alternative<kv::Rule>(rule) ? kTables.front().size() : 0)];
 }
 
-const Effect& usual_source(ValueKind kind) {
-  for (const auto table : {core_rules(), server_rules(), world_rules()}) {
+const Effect& usual_source(ValueKind kind, raft::Dialect dialect) {
+  for (const auto table :
+       {dialect == raft::Dialect::kEtcd ? rule_table() : figure_2_rules(), world_rules()}) {
     for (const RuleInfo& row : table) {
       if (row.yes.usual_source_of.has_any(kind)) return row.yes;
     }

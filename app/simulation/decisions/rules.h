@@ -188,9 +188,11 @@ std::span<const RuleInfo> server_rules();
 std::span<const RuleInfo> world_rules();
 // The rules that nodes check: those of the core, and then those of the server.
 std::span<const RuleInfo> rule_table();
-const RuleInfo& info_of(AnyRule rule);
+// The same rows as the paper's Raft words them. They differ only in their texts and options.
+std::span<const RuleInfo> figure_2_rules();
+const RuleInfo& info_of(AnyRule rule, raft::Dialect dialect = raft::Dialect::kEtcd);
 // Returns the effect that a value of this kind usually comes from. It is empty if no row says so.
-const Effect& usual_source(ValueKind kind);
+const Effect& usual_source(ValueKind kind, raft::Dialect dialect = raft::Dialect::kEtcd);
 // False if only the effect of a rule is known.
 bool is_reported(AnyRule rule);
 // Returns the name in JSON, such as "log-older" or "not-reported".

@@ -99,6 +99,7 @@ Seen seen_by(const raft::RuleCheck& check) {
   const raft::RaftLog& log = core.log();
   Seen seen;
   seen.node = core.config().id;
+  seen.dialect = core.config().dialect;
   seen.role = core.role();
   seen.leader = core.leader();
   seen.vote = core.vote();
@@ -125,6 +126,7 @@ Seen seen_by(const kv::RuleCheck& check) {
   const kv::Core& core = check.server.raft();
   Seen seen;
   seen.node = core.id();
+  seen.dialect = check.server.dialect();
   seen.role = core.role();
   seen.leader = core.leader();
   seen.vote = core.vote();

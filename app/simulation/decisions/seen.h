@@ -31,6 +31,7 @@ MessageHead head_of(const raft::Message& message);
 // The node's values are those from before the rule takes effect.
 struct Seen {
   raft::NodeId node;
+  raft::Dialect dialect = raft::Dialect::kEtcd;  // not known to a rule of the world
   raft::Role role = raft::Role::kFollower;
   raft::NodeId leader, vote;
   raft::Term term;

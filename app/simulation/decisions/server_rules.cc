@@ -143,6 +143,10 @@ constexpr auto kServerRules = [] {
     {OF_SERVER(kDropsKeptEntries), kDeed, tr_later("No transfer needs the old entries now, so compact them."),
      acts(3).deciding(kTurn, DOES(deed::compacts({d.seen.number}).one))
        .reading(kApplied).writing(kFirst).because(kCompactionIsEntry).stopping(is_by_leader)},
+    {OF_SERVER(kSavesSnapshot), kDeed, tr_later("Store the state machine as a snapshot, and drop the entries that it covers."),
+     acts(6).deciding(kTurn, DOES(deed::compacts({d.seen.number}).one))
+       .reading(kApplied).writing(kFirst).because(kCompactsAlone),
+     kGoesOn, "§7"},
     {OF_SERVER(kDeletesRows), kDeed, tr_later("Delete some rows of compacted entries."), acts(1)},
     {OF_SERVER(kDropsChunks), kDeed, tr_later("Delete the chunks of a snapshot that it does not need."), acts(1)},
     {OF_SERVER(kMakesSnapshot), kDeed, tr_later("No snapshot is ready, so make one, and send it later."),

@@ -35,6 +35,7 @@ inline constexpr Since kRotStaysRotten{8};
 inline constexpr Since kHaltedNodeIgnoresItsDisk{8};
 inline constexpr Since kOwnCoreKeepsItsPast{8};
 inline constexpr Since kInvariantsAreChecked{8};
+inline constexpr Since kDialects{9};
 }  // namespace since
 
 // Returns `mistakes` together with the bugs that this model has. Give the result only to the

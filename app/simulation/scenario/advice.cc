@@ -98,7 +98,7 @@ bool names_what_is_there(const std::string& line, const sim::ClusterView& view) 
     return std::any_of(view.nodes.begin(), view.nodes.end(),
                        [](const sim::NodeView& node) { return node.state == sim::NodeState::kUp; });
   if (!is_listed(verb, "transfer compact change"))
-    return !is_listed(verb, "seed nodes rules disk-images boot");
+    return !is_listed(verb, "seed nodes rules dialect disk-images boot");
   const sim::NodeView* const leader = view.node(view.leader);
   return leader != nullptr && leader->state == sim::NodeState::kUp;
 }
@@ -131,7 +131,7 @@ void add_option_guesses(LineWords words, const sim::ClusterView* view, LineWords
   const std::string key = characters::as_meant(words[at]), value = words.back();
   const std::string write = "put " + line_of_words(words, 1);
   if (value == "lease") guesses.emplace_back("set check-quorum on");
-  if (is_listed(key, "seed nodes network clients")) guesses.push_back(key + " " + value);
+  if (is_listed(key, "seed nodes dialect network clients")) guesses.push_back(key + " " + value);
   const std::string stem = key.substr(0, key.find_first_of("-_"));
   const auto options =
       sim::option_values(view == nullptr ? sim::ClusterConfig() : view->config, {});

@@ -2,6 +2,7 @@
 // such as a single node, the row is all you need. Otherwise write a reader and a printer above the
 // table.
 #include "app/simulation/scenario/commands.h"
+#include "app/simulation/cluster/dialect.h"
 
 #include <array>
 #include <cstddef>
@@ -192,6 +193,15 @@ Rules read_rules(Cursor& c) {
 
 std::string print_rules(const Rules& line) { return std::to_string(line.rules); }
 
+// dialect figure-2
+Dialect read_dialect(Cursor& c) {
+  return {c.accept(sim::dialect_of(c.next_word()), phrase("etcd or figure-2"))};
+}
+
+std::string print_dialect(const Dialect& line) {
+  return std::string(sim::dialect_name(line.dialect));
+}
+
 // disk-images databases
 DiskImages read_disk_images(Cursor& c) {
   const std::uint64_t column = c.column();
@@ -268,6 +278,9 @@ constexpr std::array kCommandTable = {
                syntax_of<read_nodes, print_nodes>()},
     CommandRow{{"rules", "rules N", "header: the model by whose rules the run is played"},
                syntax_of<read_rules, print_rules>()},
+    CommandRow{
+        {"dialect", "dialect etcd|figure-2", "header: the Raft of etcd, or that of the paper"},
+        syntax_of<read_dialect, print_dialect>()},
     CommandRow{{"disk-images", "disk-images DIR", "header: the nodes boot from databases"},
                syntax_of<read_disk_images, print_disk_images>()},
     CommandRow{{"boot", "boot nX log=T,T,… [term=T] [vote=nY] [commit=N]",
@@ -308,7 +321,7 @@ constexpr std::array kCommandTable = {
                about_node<sim::Transfer>(tr_later("the node that shall lead"))},
     CommandRow{{"forget-leader", "forget-leader nX", "lets a follower vote anew"},
                about_node<sim::ForgetLeader>(tr_later("the node that shall forget its leader"))},
-    CommandRow{{"compact", "compact [nX] [to INDEX]", "a leader proposes to shorten the log"},
+    CommandRow{{"compact", "compact [nX] [to INDEX]", "the nodes shorten their logs"},
                syntax_of<read_compact, print_compact>()},
     CommandRow{{"crash",
                 "crash nX [at=now|before-sync|after-sync|mid-apply|snapshot-chunk:K|io:N] "

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "app/simulation/cluster/config.h"
+#include "app/simulation/cluster/dialect.h"
 #include "app/simulation/scenario/advice.h"
 #include "app/simulation/scenario/other_words.h"
 #include "app/simulation/scenario/parser.h"
@@ -76,6 +77,10 @@ class ScriptParser {
     return ok();
   }
 
+  Status check(const Status& fits, const Place& place) {
+    return fits ? ok() : refuse(place, words::sentence_of(fits.error()));
+  }
+
   Status take_line(std::string_view line, std::uint64_t number) {
     if (line.size() > kMostScriptLineBytes) {
       return error_at({file_, number, 1}, phrase("the line is longer than 16 MiB"));
@@ -111,6 +116,11 @@ class ScriptParser {
       script_.config.rules = rules->rules;
       return header_line(statement.place, "rules");
     }
+    if (const auto* dialect = std::get_if<Dialect>(&statement.what)) {
+      script_.config = sim::with_dialect(std::move(script_.config), dialect->dialect);
+      dialect_place_ = statement.place;
+      return header_line(statement.place, "dialect");
+    }
     if (const auto* images = std::get_if<DiskImages>(&statement.what)) {
       script_.disk_images = images->folder;
       script_.disk_images_place = statement.place;
@@ -127,6 +137,8 @@ class ScriptParser {
       return ok();
     }
     RAFT_TRY(close_header());
+    if (command != nullptr)
+      RAFT_TRY(check(sim::check_dialect(script_.config, *command), statement.place));
     if (set) RAFT_TRY(check_option(options_later_, *set, statement.place, last_node_));
     if (const auto* change = std::get_if<sim::Change>(command)) {
       for (const raft::ConfChangeSingle& single : change->change.changes) {
@@ -153,6 +165,7 @@ class ScriptParser {
     if (header_closed_) return ok();
     header_closed_ = true;
     RAFT_TRY(take_boots());
+    RAFT_TRY(check(sim::check_dialect(script_.config), dialect_place_));
     for (const HeaderSet& set : header_sets_) {
       RAFT_TRY(check_option(script_.config, set.option, set.place));
     }
@@ -172,8 +185,7 @@ class ScriptParser {
     for (const auto& [node, line] : boots_) {
       const auto& [boot, place] = line;
       if (script_.disk_images) RAFT_TRY(refuse(place, phrase("boot does not go with disk-images")));
-      if (const Status fits = sim::check_boot(boot, script_.config.nodes); !fits)
-        RAFT_TRY(refuse(place, words::sentence_of(fits.error())));
+      RAFT_TRY(check(sim::check_boot(boot, script_.config.nodes), place));
       script_.config.boots.push_back(boot);
     }
     return ok();
@@ -195,6 +207,7 @@ class ScriptParser {
   std::optional<std::vector<ScriptError>> errors_;
   Script script_;
   std::vector<HeaderSet> header_sets_;
+  Place dialect_place_;
   std::map<raft::NodeId, std::pair<sim::Boot, Place>> boots_;
   sim::ClusterConfig options_later_;  // the options after all `set` commands read so far
   std::uint64_t last_node_ = 0;       // the highest node that a `change` has named
@@ -219,16 +232,14 @@ ScriptReader script_reader(std::string_view text, std::string_view file, std::ui
 }
 
 bool is_only_for_header(const Statement& statement) {
-  const Statement::What& what = statement.what;
-  return std::holds_alternative<Seed>(what) || std::holds_alternative<Nodes>(what) ||
-         std::holds_alternative<Rules>(what) || std::holds_alternative<DiskImages>(what) ||
-         std::holds_alternative<sim::Boot>(what);
+  return is_statement_of<Seed, Nodes, Rules, Dialect, DiskImages, sim::Boot>(statement);
 }
 
 bool bears_on_other_lines(const Statement& statement) {
   const auto* const command = std::get_if<sim::Command>(&statement.what);
-  return is_only_for_header(statement) ||
-         (command != nullptr && sim::is_one_of<sim::SetOption, sim::Change>(*command));
+  if (command == nullptr) return is_only_for_header(statement);
+  static const sim::ClusterConfig kFigure2 = sim::with_dialect({}, raft::Dialect::kFigure2);
+  return sim::is_one_of<sim::SetOption>(*command) || !sim::check_dialect(kFigure2, *command);
 }
 
 std::vector<ScriptError> errors_between_lines(std::vector<Statement> statements) {

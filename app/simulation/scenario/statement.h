@@ -37,12 +37,13 @@ struct Say                { std::string text; };
 struct Seed               { std::uint64_t seed = 1; };
 struct Nodes              { std::uint64_t nodes = 5; };
 struct Rules              { std::uint64_t rules = sim::kModelVersion; };
+struct Dialect            { raft::Dialect dialect = raft::Dialect::kEtcd; };
 struct DiskImages         { std::string folder; };  // relative to the scenario's folder
 // clang-format on
 
 using AnyStatement = std::variant<sim::Command, Tick, Step, Never, Until, Expect,
                                   ExpectNoViolations, ExpectLinearizable, ExpectViolation, Bookmark,
-                                  Say, Seed, Nodes, Rules, DiskImages, sim::Boot>;
+                                  Say, Seed, Nodes, Rules, Dialect, DiskImages, sim::Boot>;
 
 struct Statement {
   // A struct instead of an alias, to save compile time (see sim::Command).

@@ -16,6 +16,7 @@
 #include "storage/database_check.h"
 #include "storage/folder_lock.h"
 #include "storage/plain_database.h"
+#include "storage/schema.h"
 
 namespace session {
 namespace {
@@ -233,6 +234,14 @@ check::History history_of(Session& session) {
   const std::vector<check::Operation>& earlier = session.held_at_boot();
   history.operations.insert(history.operations.begin(), earlier.begin(), earlier.end());
   return history;
+}
+
+sim::ClusterConfig with_dialect_of(const DiskImages& images, sim::ClusterConfig config) {
+  for (const std::string& image : images) {
+    if (const auto dialect = storage::dialect_of_database(image))
+      return sim::with_dialect(std::move(config), *dialect);
+  }
+  return config;
 }
 
 }  // namespace session

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "app/simulation/checks/history.h"
+#include "app/simulation/cluster/config.h"
 #include "app/simulation/session/recording.h"
 #include "app/simulation/session/session.h"
 #include "raft/result.h"
@@ -48,5 +49,8 @@ std::vector<check::Operation> earlier_writes(const sim::ClusterView& booted);
 // at boot. Each stored key appears as a put without a client. Each log entry that no node had
 // applied appears as a write with an unknown outcome.
 check::History history_of(Session& session);
+
+// Returns `config` in the dialect of the databases. Without any, it keeps its own.
+sim::ClusterConfig with_dialect_of(const DiskImages& images, sim::ClusterConfig config);
 
 }  // namespace session

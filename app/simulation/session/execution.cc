@@ -121,6 +121,7 @@ struct Execution::Executor {
 
   Status operator()(const scenario::Seed&) const { return not_in_header("seed"); }
   Status operator()(const scenario::Nodes&) const { return not_in_header("nodes"); }
+  Status operator()(const scenario::Dialect&) const { return not_in_header("dialect"); }
   Status operator()(const scenario::Rules&) const { return not_in_header("rules"); }
   Status operator()(const scenario::DiskImages&) const { return not_in_header("disk-images"); }
   Status operator()(const sim::Boot&) const { return not_in_header("boot"); }

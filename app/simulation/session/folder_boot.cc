@@ -67,6 +67,7 @@ Result<Session> boot_folder(const std::string& folder, sim::ClusterConfig config
   Result<DiskImages> images = read_disk_images(folder);
   if (!images) return with_advice_on(folder, images.error());
   config.nodes = images->size();
+  config = with_dialect_of(*images, std::move(config));
   if (!core.empty()) {
     auto program = own::Program::of_command(core);
     if (!program) return Error{Code::kInvalidArgument, "--core: " + program.error().message};

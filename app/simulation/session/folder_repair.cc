@@ -158,7 +158,7 @@ Result<sim::Cluster> boot_to_compare(const DiskImages& images) {
   config.nodes = images.size();
   // The files may come from a run without validation, so judge only by their stored commit indexes.
   RAFT_TRY(sim::set_option(config, raft::kNoNode, "conf-change-validation", "off"));
-  return sim::Cluster::boot(config, images);
+  return sim::Cluster::boot(with_dialect_of(images, config), images);
 }
 
 std::string files_of(std::vector<raft::NodeId> nodes) {

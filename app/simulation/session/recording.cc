@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/simulation/cluster/dialect.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/answers.h"
 #include "app/simulation/session/records.h"
@@ -140,6 +141,12 @@ class Reader {
     for (const recording::Option& option : header.options()) {
       if (option.key() == kBootOption) {
         RAFT_TRY(read_boot(option.value()));
+        continue;
+      }
+      if (option.key() == kDialectOption) {
+        const std::optional<raft::Dialect> dialect = sim::dialect_of(option.value());
+        if (!dialect) return bad_record("a dialect that does not exist");
+        out.config = sim::with_dialect(std::move(out.config), *dialect);
         continue;
       }
       const Status status = sim::set_option(out.config, {option.node()}, option.key(),

@@ -18,7 +18,7 @@
 
 namespace session {
 
-inline constexpr std::uint32_t kFormatVersion = 3;
+inline constexpr std::uint32_t kFormatVersion = 4;
 inline constexpr std::uint64_t kMaxFileBytes = 256ull << 20;
 // The longest command is a cas with a key and two values of 1 MiB, each byte written as \xHH.
 inline constexpr std::uint64_t kMaxRecordBytes = 10ull << 20;

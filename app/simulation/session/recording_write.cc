@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/simulation/cluster/dialect.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/statement.h"
 #include "app/simulation/session/answers.h"
@@ -44,6 +45,9 @@ recording::Header make_header(const Recording& recording) {
     out->set_key(option.key);
     out->set_value(option.value);
   };
+  const raft::Dialect dialect = recording.config.dialect();
+  if (recording.config.is_figure_2())
+    add(0, {std::string(kDialectOption), std::string(sim::dialect_name(dialect))});
   const std::vector<sim::OptionValue> first = sim::option_values(recording.config, {1});
   for (const sim::OptionValue& option : sim::option_values(recording.config, raft::kNoNode)) {
     const bool of_nodes = std::any_of(
@@ -55,7 +59,8 @@ recording::Header make_header(const Recording& recording) {
       add(node, option);
   }
   // For nodes that may be added later, store only the options that differ from the default.
-  const std::vector<sim::OptionValue> usual = sim::option_values(sim::ClusterConfig{}, {1});
+  const std::vector<sim::OptionValue> usual =
+      sim::option_values(sim::with_dialect({}, dialect), {1});
   for (std::uint64_t node = recording.config.nodes + 1; node <= sim::kMaxNodes; ++node) {
     const std::vector<sim::OptionValue> values = sim::option_values(recording.config, {node});
     for (std::size_t i = 0; i < values.size(); ++i) {

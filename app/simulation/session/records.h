@@ -11,6 +11,8 @@ namespace session {
 
 // The header keeps each `boot` line as an option with this key.
 inline constexpr std::string_view kBootOption = "boot";
+// It comes before all other options, and only if the dialect is not etcd.
+inline constexpr std::string_view kDialectOption = "dialect";
 
 // As in PNG, the first byte is not ASCII. So no text file matches, and neither does a recording
 // that was damaged by a transfer in text mode.

@@ -22,7 +22,7 @@ std::string line_of(scenario::Statement::What what) {
 // values that a node added later would get. Then it prints the exceptions for single nodes.
 std::string settings(const sim::ClusterConfig& config) {
   const raft::NodeId last{sim::kMaxNodes};
-  const auto defaults = sim::option_values(sim::ClusterConfig{}, raft::kNoNode);
+  const auto defaults = sim::option_values(sim::with_dialect({}, config.dialect()), raft::kNoNode);
   const auto of_all = sim::option_values(config, raft::kNoNode);
   const auto of_last = sim::option_values(config, last);
   std::string out;
@@ -52,6 +52,8 @@ std::string scenario_head(const Recording& recording, const std::string& images_
   head += line_of(scenario::Seed{recording.config.seed});
   head += line_of(scenario::Nodes{recording.config.nodes});
   head += line_of(scenario::Rules{std::max(recording.config.rules, sim::kOldestModel)});
+  if (recording.config.is_figure_2())
+    head += line_of(scenario::Dialect{recording.config.dialect()});
   if (!recording.disk_images.empty()) head += line_of(scenario::DiskImages{images_folder});
   for (const sim::Boot& boot : recording.config.boots) head += line_of(boot);
   head += settings(recording.config);

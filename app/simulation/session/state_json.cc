@@ -4,6 +4,7 @@
 
 #include "app/simulation/checks/earlier_faults.h"
 #include "app/simulation/checks/history_watch.h"
+#include "app/simulation/cluster/dialect.h"
 #include "app/simulation/scenario/names.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/characters/unicode.h"
@@ -263,6 +264,7 @@ std::string state_json(Session& session, const StateOptions& options) {
   const auto of_node = [&](const sim::NodeView& node) { return node_json(node, options); };
   json::Object out;
   out.add("model", view.config.rules);
+  if (view.config.is_figure_2()) out.add("dialect", sim::dialect_name(view.config.dialect()));
   out.add_with_text("seed", view.config.seed);
   out.add("tick", tick(view.position.at));
   out.add("event", view.position.events);

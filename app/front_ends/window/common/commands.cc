@@ -172,7 +172,7 @@ void Commands::run_statements(const std::string& line) {
   for (scenario::Statement& statement : parsed.statements) {
     auto* const command = std::get_if<sim::Command>(&statement.what);
     auto* const compact = std::get_if<sim::Compact>(command);
-    if (compact != nullptr && compact->node == raft::kNoNode) {
+    if (compact != nullptr && compact->node == raft::kNoNode && !run.view().config.is_figure_2()) {
       compact->node = run.view().leader;
       if (compact->node == raft::kNoNode)
         return refuse(tr("there is no leader that could compact: name a node, as in compact n1"));

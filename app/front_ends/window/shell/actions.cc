@@ -24,6 +24,7 @@ void ask_for_run(Common& app) {
   const sim::ClusterView& view = app.session().view();
   dialog.seed = given ? DialogState{}.seed : std::to_string(view.config.seed);
   dialog.nodes = given ? DialogState{}.nodes : std::to_string(view.nodes.size());
+  dialog.is_etcd = !view.config.is_figure_2();
   app.state().own<CoreState>().go_on = app.part<OwnCores>().runs();
   open_dialog(app, Dialog::kNew);
 }

@@ -16,6 +16,7 @@
 #include "app/pictures/scene/term_mark.h"
 #include "app/presenting/bar_buttons.h"
 #include "app/simulation/analysis/entries.h"
+#include "app/simulation/cluster/dialect.h"
 #include "app/simulation/teller/labels.h"
 
 namespace ui {
@@ -196,6 +197,8 @@ float draw_name_and_tick(const PanelContext& c, Surface& s, float left) {
   }
   std::string exact = tr("tick {1}", sim::screen_text(c.view.position.at));
   if (c.run.session() != nullptr) exact += " · " + tr("seed {1}", c.view.config.seed);
+  if (c.run.session() != nullptr && c.view.config.program == nullptr)
+    exact += " · " + sim::dialect_words(c.view.config.dialect()).text();
   explain_in_header(
       s, {right + 8, 8, tick_end - right - 8, 28},
       {tr("The time since the run began. Heartbeats and election timeouts are counted in ticks."),

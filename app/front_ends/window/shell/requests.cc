@@ -14,8 +14,9 @@ void carry_out(const StartRun& ask, Common& app) {
   app.files().leave([&app, ask] {
     // The new run may use the same program as the current run.
     const std::string core = app.state().own<CoreState>().go_on ? running_core(app.session()) : "";
-    const Status started = core.empty() ? app.files().start(ask.seed, ask.nodes)
-                                        : app.part<OwnCores>().start(core, ask.seed, ask.nodes);
+    const Status started = core.empty()
+                               ? app.files().start(ask.seed, ask.nodes, nullptr, ask.dialect)
+                               : app.part<OwnCores>().start(core, ask.seed, ask.nodes);
     app.state().playing = started.has_value();
     return started;
   });

@@ -10,6 +10,7 @@ namespace ui {
 
 struct StartRun {
   std::uint64_t seed = 1, nodes = 5;
+  raft::Dialect dialect = raft::Dialect::kEtcd;
 };
 struct OpenExample {
   std::string name;  // in example_files()

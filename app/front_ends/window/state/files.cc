@@ -140,9 +140,9 @@ void Files::settle() {
   if (journal_ != nullptr) session_.set_journal(journal_);
 }
 
-Status Files::start(std::uint64_t seed, std::uint64_t nodes,
-                    std::shared_ptr<own::Program> program) {
-  sim::ClusterConfig config;
+Status Files::start(std::uint64_t seed, std::uint64_t nodes, std::shared_ptr<own::Program> program,
+                    raft::Dialect dialect) {
+  sim::ClusterConfig config = sim::with_dialect({}, dialect);
   config.seed = seed;
   config.nodes = nodes;
   config.program = std::move(program);

@@ -51,7 +51,8 @@ class Files final : public Work {
   // program that the nodes run, or null for the built-in core. It is an error if the program does
   // not start.
   Status start(std::uint64_t seed, std::uint64_t nodes,
-               std::shared_ptr<own::Program> program = nullptr);
+               std::shared_ptr<own::Program> program = nullptr,
+               raft::Dialect dialect = raft::Dialect::kEtcd);
   Status open_recording(const std::string& path, const session::Target& at);
   Status open_scenario(const std::string& path, const session::Target& at,
                        const std::string& core = {});

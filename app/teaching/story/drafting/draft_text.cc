@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "app/simulation/scenario/parser.h"
+#include "app/simulation/scenario/script_errors.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/story/document/cutting.h"
@@ -26,8 +27,7 @@ std::string as_one_step(const std::string& scenario) {
     const std::optional<scenario::Statement> statement = scenario::parse_line(line).statement;
     if (!statement) continue;
     const auto* command = std::get_if<sim::Command>(&statement->what);
-    const bool header = scenario::is_statement_of<scenario::Seed, scenario::Nodes, scenario::Rules,
-                                                  scenario::DiskImages, sim::Boot>(*statement) ||
+    const bool header = scenario::is_only_for_header(*statement) ||
                         (command != nullptr && std::holds_alternative<sim::SetOption>(*command));
     if (!header && std::exchange(in_header, false)) text += "```\n\n```raft\n";
     if (!scenario::is_statement_of<scenario::Say, scenario::Bookmark>(*statement))

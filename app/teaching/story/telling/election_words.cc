@@ -182,7 +182,7 @@ StepWords win_step(const Passage& passage, const Headline& win) {
   }
   // If a run has writes, its pictures show this entry from now on.
   if (!passage.has_had(News::kLeader) && leaders.size() == 1 && winner.last.value == 1 &&
-      has_writes(passage))
+      !winner.options.is_figure_2() && has_writes(passage))
     point.text = then(point.text, phrase("A new leader begins with a no-op."));
   return point;
 }

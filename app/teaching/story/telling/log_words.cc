@@ -261,12 +261,15 @@ StepWords old_majority_step(const Passage& passage) {
 
 StepWords compaction_step(const Passage& passage, const Headline& compaction) {
   const raft::Index through = std::get<kv::Note>(compaction.fact.detail).entry;
-  return {phrase("The log is compacted up to entry {1}", through),
-          phrase("The entry “compact” lets each node drop these older entries. Its store holds "
-                 "their result."),
-          {},
-          plain_focus(),
-          settings_like<sim::Compact>(passage)};
+  return {
+      phrase("The log is compacted up to entry {1}", through),
+      passage.after.view.config.is_figure_2()
+          ? phrase("A node stores a snapshot, and drops the entries that it covers.")
+          : phrase("The entry “compact” lets each node drop these older entries. Its store holds "
+                   "their result."),
+      {},
+      plain_focus(),
+      settings_like<sim::Compact>(passage)};
 }
 
 StepWords sending_step(const Passage& passage, const Headline& snapshot) {

@@ -3,20 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/checking/drawn/saved.h"
 #include "app/checking/drawn/starts.h"
 #include "app/simulation/cluster/config.h"
+#include "app/simulation/cluster/dialect.h"
 
 namespace ui {
-namespace {
-
-Result<sim::ClusterConfig> config_with(const std::map<std::string, std::string>& options) {
-  sim::ClusterConfig config;
-  config.options.resize(static_cast<std::size_t>(config.nodes));
-  for (const auto& [key, value] : options) RAFT_TRY(sim::set_option(config, {}, key, value));
-  return config;
-}
-
-}  // namespace
 
 Draft::Draft() { show(drawn::empty_drawing(static_cast<std::size_t>(sim::ClusterConfig{}.nodes))); }
 
@@ -94,13 +86,14 @@ const Draft::Judged& Draft::after(const drawn::Edit& edit) const {
 Status Draft::set_option(const std::string& key, const std::string& value) {
   std::map<std::string, std::string> options = options_;
   options[key] = value;
-  RAFT_TRY(config_with(options));
+  RAFT_TRY(drawn::config_with(options));
   options_ = std::move(options);
   return ok();
 }
 
 std::string Draft::option(const std::string& key) const {
-  const sim::ClusterConfig config = *config_with(options_);  // set_option() has checked them
+  const sim::ClusterConfig config = *drawn::config_with(options_);  // set_option() has checked them
+  if (key == drawn::kDialectKey) return std::string(sim::dialect_name(config.dialect()));
   for (sim::OptionValue& one : sim::option_values(config, drawn::id_of(0))) {
     if (one.key == key) return std::move(one.value);
   }
@@ -108,9 +101,7 @@ std::string Draft::option(const std::string& key) const {
 }
 
 std::string Draft::scenario() const {
-  std::string text = drawn::boot_lines(drawing());
-  for (const auto& [key, value] : options_) text += "set " + key + " " + value + "\n";
-  return text;
+  return drawn::boot_lines(drawing()) + drawn::option_lines(options_);
 }
 
 }  // namespace ui

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/checking/drawn/reader.h"
+#include "app/checking/drawn/saved.h"
 #include "app/checking/drawn/starts.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/outside.h"
@@ -48,8 +49,10 @@ void SettingUp::enter() {
   if (config.boots.empty()) return;
   const drawn::Drawing booted = drawn::drawing_of(config);
   if (booted == drawn::all_terms_given(drawn::all_up(draft_.drawing()))) return;
-  file_.leave([this, booted]() -> Status {
+  file_.leave([this, booted, is_figure_2 = config.is_figure_2()]() -> Status {
     draft_.replace(booted, "run");
+    // It stays etcd if the drawing has an option that only etcd has.
+    if (is_figure_2) (void)draft_.set_option(std::string(drawn::kDialectKey), "figure-2");
     file_.begin_without_file();
     return ok();
   });

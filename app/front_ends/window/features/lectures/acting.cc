@@ -8,6 +8,7 @@
 #include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
+#include "app/front_ends/window/features/watch/panels/what_if_pane.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
 
@@ -30,13 +31,15 @@ presenting::Lecture* Acting::script() {
 }
 
 presenting::Controls::Context Acting::context(const Act& act) {
-  return {lecture_.venue(),
-          script(),
-          state_.playing,
-          act,
-          {playback_.run().covers()},
-          &state_.own<presenting::WhatIf>(),
-          playback_.hides_mistakes()};
+  return {
+      lecture_.venue(),
+      script(),
+      state_.playing,
+      act,
+      {playback_.run().covers()},
+      &state_.own<presenting::WhatIf>(),
+      playback_.hides_mistakes(),
+      [this](raft::Dialect dialect) { offer_new_run(state_, playback_.run().view(), dialect); }};
 }
 
 Overlay& Acting::overlay(Screen screen) {

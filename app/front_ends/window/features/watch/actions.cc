@@ -188,7 +188,7 @@ constexpr auto kWatchActions = std::to_array<ActionInfo>({
      OnNode{.page = NodePage::kFirst, .words = {tr_later("Start an election"), tr_later("Start an election at {1}")}, .command = offered<&Offers::campaign>, .why_off = why_not_offered<&Offers::campaign>}},
     {action::kTransfer, Menu::kNone, 630, "Hand leadership to the chosen node", "L", 'L', false, "The leader hands leadership to the chosen node", "It brings the node up to date, then asks it to start an election.",
      OnNode{.page = NodePage::kFirst, .words = {tr_later("Hand leadership to it"), tr_later("Hand leadership to {1}")}, .command = to_node<sim::Transfer>, .why_off = why_no_transfer}},
-    {action::kCompactLog, Menu::kNone, 640, "Compact the logs", "G", 'G', false, "The leader proposes to drop all applied entries but the last", "A follower that lacks them then needs a snapshot.",
+    {action::kCompactLog, Menu::kNone, 640, "Compact the logs", "G", 'G', false, "The nodes drop applied entries from their logs", "A follower that lacks them then needs a snapshot.",
      OnNode{.page = NodePage::kFirst, .words = {tr_later("Compact the logs"), tr_later("Compact the logs")}, .command = compact_logs, .why_off = why_no_compaction, .any_node = true}},
     {action::kCutOff, Menu::kNone, 650, "Cut off the chosen node", "X", 'X', false, "Cut the chosen node off from all others", "",
      OnNode{.page = NodePage::kFirst, .words = {tr_later("Cut it off"), tr_later("Cut {1} off")}, .command = cut_off}},

@@ -46,7 +46,12 @@ std::optional<sim::Command> node_command(Action action, const sim::NodeView& nod
 
 std::string why_node_off(Action action, const sim::NodeView& node, const sim::ClusterView& view) {
   const OnNode* row = info(action).on_node();
-  return row == nullptr || row->why_off == nullptr ? "" : row->why_off(node, view);
+  if (row == nullptr) return "";
+  if (const MaybeCommand command =
+          view.config.is_figure_2() ? row->command(node, view) : std::nullopt) {
+    if (std::string why = presenting::why_not_in_dialect(view, *command); !why.empty()) return why;
+  }
+  return row->why_off == nullptr ? "" : row->why_off(node, view);
 }
 
 std::string node_label(const OnNode& action, const sim::NodeView& node) {

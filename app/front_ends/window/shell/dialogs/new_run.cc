@@ -25,7 +25,8 @@ void start_typed_run(PanelContext& c) {
   } else if (!nodes || *nodes < 1 || *nodes > sim::kMaxNodes) {
     dialog.error = tr("a cluster has 1 to 9 nodes");
   } else {
-    c.out.emplace_back(StartRun{*seed, *nodes});
+    c.out.emplace_back(
+        StartRun{*seed, *nodes, dialog.is_etcd ? raft::Dialect::kEtcd : raft::Dialect::kFigure2});
   }
 }
 
@@ -38,9 +39,19 @@ void draw_new_run(PanelContext& c, DialogBox& box) {
       {{tr("Seed"),
         piece::input("dialog.seed", dialog.seed, {.hint = "1", .focus = dialog.fresh}, start)},
        {tr("Nodes, 1 to 9"), piece::input("dialog.nodes", dialog.nodes, {.hint = "5"}, start)}});
-  if (c.view.config.program != nullptr && !lacks_program(c.run.session())) {
+  const bool offers_program = c.view.config.program != nullptr && !lacks_program(c.run.session());
+  if (offers_program) {
     box.line({piece::either("core.which", tr_later("Your program"), tr_later("The built-in core"),
                             c.state.own<CoreState>().go_on)});
+  }
+  if (!offers_program || !c.state.own<CoreState>().go_on) {
+    box.line({piece::either("dialog.dialect", tr_later("Raft as in etcd"),
+                            tr_later("Raft as in figure 2"), dialog.is_etcd)});
+    box.paragraph(
+        dialog.is_etcd
+            ? tr("As in real systems and TinyKV, with a no-op, pre-vote and changes of members.")
+            : tr("The rules of the paper's figures 2 and 13, and no others."),
+        box.type().soft);
   }
   box.error();
   box.foot({.yes = tr("Start"), .on_yes = start});

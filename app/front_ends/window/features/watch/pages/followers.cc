@@ -43,6 +43,7 @@ void draw_progress_table(PanelContext& c, Column& page, const sim::NodeView& nod
   const auto number = [&](std::uint64_t n) { return piece::label(std::to_string(n), type.code); };
   // The user's own program reports only match and next.
   const bool own = c.view.config.program != nullptr;
+  const bool is_figure_2 = node.options.is_figure_2();
   std::vector<Pieces> rows;
   for (const sim::ProgressView& row : node.progress) {
     const raft::Progress& progress = row.progress;
@@ -52,19 +53,28 @@ void draw_progress_table(PanelContext& c, Column& page, const sim::NodeView& nod
         {piece::label(words::node_label(row.node), type.heading),
          askable(c, "node.ask:", number(progress.match.value),
                  why::Question{.asks = why::Asks::kMatch, .node = node.id, .peer = row.node}),
-         number(progress.next.value),
-         own ? piece::label("–", type.soft) : progress_cell(progress.state, page),
-         counts ? number(progress.inflights.count()) : piece::label("–", type.code),
-         answered_cell(c, page, node, row)});
+         number(progress.next.value)});
+    if (!is_figure_2) {
+      rows.back().push_back(own ? piece::label("–", type.soft)
+                                : progress_cell(progress.state, page));
+      rows.back().push_back(counts ? number(progress.inflights.count())
+                                   : piece::label("–", type.code));
+    }
+    rows.back().push_back(answered_cell(c, page, node, row));
   }
   constexpr scene::Anchor kRight = scene::Anchor::kEnd;
-  const std::vector<scene::Box> boxes = page.table({{""},
-                                                    {tr("match"), kRight},
-                                                    {tr("next"), kRight},
-                                                    {tr("state")},
-                                                    {tr("in flight"), kRight},
-                                                    {tr("last answer"), kRight}},
-                                                   rows);
+  const std::vector<scene::Box> boxes =
+      is_figure_2
+          ? page.table(
+                {{""}, {"matchIndex", kRight}, {"nextIndex", kRight}, {tr("last answer"), kRight}},
+                rows)
+          : page.table({{""},
+                        {tr("match"), kRight},
+                        {tr("next"), kRight},
+                        {tr("state")},
+                        {tr("in flight"), kRight},
+                        {tr("last answer"), kRight}},
+                       rows);
   auto box = boxes.begin();
   for (const sim::ProgressView& row : node.progress) {
     const std::string follower = words::node_label(row.node);
@@ -74,7 +84,9 @@ void draw_progress_table(PanelContext& c, Column& page, const sim::NodeView& nod
         "node.progress." + follower, *box++,
         {tr("Match {1}: what {3} has acknowledged to {2}", row.progress.match.value,
             words::node_label(node.id), follower),
-         tr("Match is certain, and next is a guess. In flight: appends without an answer"),
+         is_figure_2
+             ? tr("Match is certain, and next is a guess")
+             : tr("Match is certain, and next is a guess. In flight: appends without an answer"),
          "§5.3"});
   }
 }

@@ -5,6 +5,7 @@
 #include "app/explaining/explain/forecast.h"
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/watch/pages/pane.h"
+#include "app/simulation/cluster/dialect.h"
 #include "app/simulation/teller/labels.h"
 
 namespace ui {
@@ -21,7 +22,7 @@ std::string written_text(const check::WrittenField& field) {
   return field.kind == kNull ? "null" : field.text;
 }
 
-std::vector<Figure> message_figures(const sim::MessageView& message) {
+std::vector<Figure> message_figures(const sim::MessageView& message, raft::Dialect dialect) {
   std::vector<Figure> out = {
       {tr("term"), message.term.value == 0 ? "–" : std::to_string(message.term.value)}};
   if (message.message != nullptr && check::is_of_own_core(*message.message)) {
@@ -30,7 +31,9 @@ std::vector<Figure> message_figures(const sim::MessageView& message) {
     for (const check::WrittenField& field : check::written_fields(*message.message))
       out.push_back({short_value(field.name), short_value(written_text(field))});
   } else if (const raft::Message* core = message.message) {
-    const std::string_view type = message.type;
+    const raft::MessageType handled = sim::handled_as(core->type, dialect);
+    const std::string_view type =
+        handled == core->type ? message.type : raft::scenario_name(handled);
     if (type == "append") {
       out.push_back({tr("after entry"), index_and_term(core->index, core->log_term)});
       out.push_back({tr("commit"), std::to_string(core->commit.value)});
@@ -38,7 +41,7 @@ std::vector<Figure> message_figures(const sim::MessageView& message) {
     } else if (type == "append-reply") {
       out.push_back({tr(message.refusal ? "refuses index" : "holds up to"),
                      std::to_string(core->index.value)});
-      if (message.refusal)
+      if (message.refusal && (dialect == raft::Dialect::kEtcd || core->log_term.value > 0))
         out.push_back({tr("hint"), index_and_term(core->reject_hint, core->log_term)});
     } else if (type == "vote" || type == "pre-vote") {
       out.push_back({tr("log ends at"), index_and_term(core->index, core->log_term)});
@@ -146,7 +149,7 @@ void draw_message_page(PanelContext& c, Column& page) {
     draw_covered_note(page);
     return draw_message_actions(c, page, *message);
   }
-  draw_figures(c, page, message_figures(*message));
+  draw_figures(c, page, message_figures(*message, c.view.config.dialect()));
   page.rule();
   draw_knowledge(c, page, message->id);
   if (message->wire != nullptr) {

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "app/front_ends/window/features/watch/pages/pane.h"
+#include "app/presenting/offers.h"
 
 namespace ui {
 
@@ -24,6 +25,8 @@ void draw_mistake_switches(PanelContext& c, Column& page) {
                     [&] { open = !open; }))});
   for (std::uint64_t i = 0; open && i < raft::kMistakes; ++i) {
     const auto mistake = static_cast<raft::Mistake>(i);
+    if (!presenting::why_not_in_dialect(c.view, sim::SetMistake{mistake, true, {}}).empty())
+      continue;
     const std::string name(raft::mistake_name(mistake));
     const auto has = [&](const sim::NodeView& node) { return node.mistakes.has(mistake); };
     const bool on = std::any_of(c.view.nodes.begin(), c.view.nodes.end(), has);

@@ -6,6 +6,7 @@
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/watch/drawings/drawings.h"
 #include "app/front_ends/window/features/watch/pages/node.h"
+#include "app/presenting/offers.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/session/session.h"
 #include "app/simulation/teller/labels.h"
@@ -38,9 +39,14 @@ void draw_crash_menu(PanelContext& c, const sim::NodeView& node) {
     return sim::Command{sim::Crash{node.id, point.lose, point.at}};
   };
   std::vector<MenuItem> items;
-  for (const auto& point : points)
-    items.push_back(
-        {.name = point.name, .label = tr(point.label), .line = scenario::print(crash(point))});
+  for (const auto& point : points) {
+    const std::string why_off = presenting::why_not_in_dialect(c.view, crash(point));
+    items.push_back({.name = point.name,
+                     .label = tr(point.label),
+                     .enabled = why_off.empty(),
+                     .why_off = why_off,
+                     .line = scenario::print(crash(point))});
+  }
   const int chosen = menu(c.gui, "menu.crash", c.state.menu_at,
                           tr("Crash {1}", words::node_label(node.id)), items);
   if (chosen >= 0) c.out.emplace_back(crash(points[chosen]));

@@ -2,6 +2,7 @@
 // sets the option for the run that will start there.
 #include <algorithm>
 
+#include "app/checking/drawn/saved.h"
 #include "app/explaining/script/option_words.h"
 #include "app/front_ends/window/common/dialog_box.h"
 #include "app/front_ends/window/features/watch/additions.h"
@@ -36,8 +37,16 @@ void draw_option(PanelContext& c, Column& box, const OptionRow& row) {
                                    : c.sends(sim::Command{sim::SetOption{{}, key, to}});
   };
   const std::string name = "option." + std::string(row.key);
-  const std::string hint = same ? script::option_meaning(row.key).text()
-                                : tr("The nodes differ. A click sets all of them.");
+  std::string hint = same ? script::option_meaning(row.key).text()
+                          : tr("The nodes differ. A click sets all of them.");
+  if (row.key == drawn::kDialectKey) hint = tr("The Raft of etcd, or that of the paper.");
+  const bool is_figure_2 =
+      c.state.shown.sets_up()
+          ? c.part<OptionsOfDrawing>().value(c, std::string(drawn::kDialectKey)) == "figure-2"
+          : c.view.config.is_figure_2();
+  if (is_figure_2 && sim::is_fixed_in_figure_2(row.key))
+    return box.row(row.key, tr("Figure 2 allows no other value."),
+                   {piece::label(value, box.type().soft)});
   if (row.values.size() == 0) {
     return box.row(
         row.key, hint,
@@ -65,6 +74,9 @@ void draw_options(PanelContext& c, DialogBox& box) {
       {"log-gc-count", {"0", "5", "20", "100"}},
   };
   if (c.state.dialog.fresh) c.state.console.error.clear();
+  // A run keeps its dialect, so only a drawing offers the choice.
+  if (c.state.shown.sets_up())
+    draw_option(c, box, {drawn::kDialectKey.data(), {"etcd", "figure-2"}});
   for (const OptionRow& row : rows) draw_option(c, box, row);
   box.paragraph(c.state.console.error, box.type().error);
   box.foot({.no = tr("Close")});

@@ -88,8 +88,8 @@ class RequestForm {
   void draw_read_modes() {
     using sim::ReadMode;
     page_.gap(Gap::kSmall);
-    // The protocol of an own core has no read index.
-    if (c_.view.config.program == nullptr) {
+    // Neither figure 2 nor the protocol of an own core has a read index.
+    if (c_.view.config.program == nullptr && !c_.view.config.is_figure_2()) {
       draw_read_mode(ReadMode::kIndex, "index", tr("Read index"),
                      tr("The leader first checks with a majority."));
       draw_read_mode(ReadMode::kLease, "lease", tr("Lease"),

@@ -73,12 +73,15 @@ void touch_leader_mark(PanelContext& c, Surface& s, const Touch& touch,
   if (leader == nullptr || (hit.part == TablePart::kNext && hit.index == 0)) return;
   const std::string own = words::node_label(leader->id), other = words::node_label(follower);
   const bool is_match = hit.part == TablePart::kMatch;
-  Tip tip{is_match
-              ? tr("Match: {1} knows that {2} has its log up to entry {3}", own, other, hit.index)
-              : tr("Next: the next entry that {1} sends to {2} is {3}", own, other, hit.index),
-          tr("In probe, the leader sends one append and waits for its reply. In replicate, it "
-             "sends on without waiting, and raises next at once"),
-          "§5.3"};
+  Tip tip{
+      is_match ? tr("Match: {1} knows that {2} has its log up to entry {3}", own, other, hit.index)
+               : tr("Next: the next entry that {1} sends to {2} is {3}", own, other, hit.index),
+      c.view.config.is_figure_2()
+          ? tr("These are matchIndex and nextIndex. A refusal lowers next, and a success raises "
+               "both")
+          : tr("In probe, the leader sends one append and waits for its reply. In replicate, it "
+               "sends on without waiting, and raises next at once"),
+      "§5.3"};
   if (is_match)
     offer_question(c, touch,
                    why::Question{.asks = why::Asks::kMatch, .node = leader->id, .peer = follower},

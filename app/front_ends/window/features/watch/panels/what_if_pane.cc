@@ -9,6 +9,13 @@
 
 namespace ui {
 
+void offer_new_run(UiState& state, const sim::ClusterView& view, raft::Dialect dialect) {
+  state.dialog.seed = std::to_string(view.config.seed);
+  state.dialog.nodes = std::to_string(view.config.nodes);
+  state.dialog.is_etcd = dialect == raft::Dialect::kEtcd;
+  show_dialog(state, Dialog::kNew);
+}
+
 void carry_out(const PressInSheet& ask, Common& app) {
   UiState& state = app.state();
   if (ask.button == presenting::kCloseSheetButton) {
@@ -18,6 +25,9 @@ void carry_out(const PressInSheet& ask, Common& app) {
   state.notice = app.commands().why_not();
   if (!state.notice.empty()) return;
   app.playback().stand();
+  if (ask.button == presenting::kDialectButton)
+    return offer_new_run(state, app.session().view(),
+                         presenting::other_dialect(app.session().view()));
   const auto act = [&app, &state](const sim::Command& command) -> Status {
     app.commands().act(command);
     std::string why = std::exchange(state.console.error, "");

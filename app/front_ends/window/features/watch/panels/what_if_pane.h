@@ -19,5 +19,7 @@ void carry_out(const PressInSheet& ask, Common& app);
 // False where the run belongs to something else, such as a lesson or Step's scenario.
 bool offers_what_if(const UiState& state);
 void draw_what_if_pane(PanelContext& c);
+// Opens New run with the cluster of `view`, in this dialect.
+void offer_new_run(UiState& state, const sim::ClusterView& view, raft::Dialect dialect);
 
 }  // namespace ui
