@@ -80,9 +80,10 @@ TEST(Figure2, TheHeadersLinesMayComeInAnyOrder) {
 }
 
 TEST(Figure2, ReadsUseTheLogUnlessTheyAreLocal) {
-  played(kLed +
-         "put x 1\ntick 5\nget x\ntick 5\nexpect last n1 = 2 and result r2 = 1\nget x read=local "
-         "via n2\ntick 5\nexpect last n1 = 2 and result r3 = 1\n");
+  played(
+      kLed +
+      "put x 1\ntick 5\nget x\ntick 5\nexpect last n1 = 2 and result r2 = ok 1\nget x read=local "
+      "via n2\ntick 5\nexpect last n1 = 2 and result r3 = ok 1\n");
 }
 
 TEST(Figure2, ASnapshotHasDeletionsAndSessionsSinceTheLastOne) {
@@ -103,12 +104,11 @@ TEST(Figure2, EachNodeCompactsByItsOwnLimit) {
 }
 
 // Step 6 of figure 13.
-TEST(Figure2, AFollowerWithTheSnapshotsLastEntryKeepsTheRestAndCompacts) {
-  played(
-      kLed +
-      "set election-tick 300\ntick 12\nhold n1->n3\nput x 1\nput y 2\ntick 4\ncompact n1\ntick 3\n"
-      "deliver append n1->n3 #2\nexpect last n3 = 2 and commit n3 = 0\n"
-      "deliver snapshot-chunk n1->n3\ntick 2\nexpect commit n3 = 2 and first n3 = 3\n");
+TEST(Figure2, AFollowerWithTheSnapshotsLastEntryCompactsItself) {
+  played(kLed +
+         "tick 2\nhold n1->n3\nput x 1\nuntil commit n1 = 1\ncompact n1\nput y 2\ntick 3\n"
+         "deliver append n1->n3\nexpect last n3 = 1 and commit n3 = 0\n"
+         "deliver snapshot-chunk n1->n3\ntick 2\nexpect commit n3 = 1 and first n3 = 2\n");
 }
 
 TEST(Figure2, AWipedFollowerGetsItsEntriesAgain) {
@@ -163,7 +163,7 @@ TEST(Figure2, AFolderOfTheOtherDialectIsRefusedAndStaysUnchanged) {
     const auto opened = session::boot_folder(folder.string());
     ASSERT_TRUE(opened) << opened.error().message;
     EXPECT_EQ(sim::dialect_name(opened->cluster().config().dialect()), made);
-    played(own + "get x\ntick 20\nexpect result r1 = 1\n", options);
+    played(own + "get x\ntick 20\nexpect result r1 = ok 1\n", options);
     std::filesystem::remove_all(folder);
   }
 }

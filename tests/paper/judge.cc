@@ -7,6 +7,7 @@
 #include "app/simulation/cluster/watchers.h"
 #include "app/simulation/scenario/parser.h"
 #include "raft/message.h"
+#include "storage/sim_disk.h"
 
 namespace paper {
 namespace {
@@ -132,8 +133,10 @@ void Judge::judge_event(bool is_tick) {
     if (fact.node != raft::kNoNode) judge(fact, is_tick);
   }
   for (const sim::NodeView& node : cluster_.nodes_view().nodes) {
+    // A halt is a crash if the disk has lost its power.
+    if (node.state == sim::NodeState::kDown || cluster_.disk(node.id).powered_off()) continue;
     if (node.state == sim::NodeState::kHalted) throw Complaint("the paper's server never halts");
-    if (node.state != sim::NodeState::kDown) servers_[node.id.value - 1].shows(shown_by(node));
+    servers_[node.id.value - 1].shows(shown_by(node));
   }
 }
 

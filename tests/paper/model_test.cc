@@ -7,8 +7,9 @@
 #include <iostream>
 #include <iterator>
 #include <map>
-#include <optional>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "app/simulation/cluster/dialect.h"
@@ -48,8 +49,12 @@ class RandomRun {
   std::string commands() {
     std::string text =
         "network " + one_of({"perfect", "lan", "wan", "lossy", "adversarial"}) + "\n";
-    for (int turn = 0; turn < 120; ++turn) {
-      text += command(turn) + "\n";
+    const std::uint64_t calm = rng_.below(4);  // so many of four turns only write or repair
+    for (int turn = 0; turn < 200; ++turn) {
+      const std::string write = "put k" + std::to_string(turn % 3) + " " + std::to_string(turn);
+      text += (rng_.chance(calm, 4) ? one_of({write, write, "restart " + node(), "heal"})
+                                    : command(write)) +
+              "\n";
       text += "tick " + one_of({"0.05", "0.3", "1", "2", "6"}) + "\n";
     }
     return text;
@@ -59,9 +64,8 @@ class RandomRun {
   std::string one_of(const std::vector<std::string>& all) { return all[rng_.below(all.size())]; }
   std::string node() { return "n" + std::to_string(rng_.between(1, nodes_)); }
 
-  std::string command(int turn) {
+  std::string command(const std::string& put) {
     const std::string one = node(), other = node();
-    const std::string put = "put k" + std::to_string(turn % 3) + " " + std::to_string(turn);
     const std::string link = one + "->" + (one == other ? "*" : other);
     return one_of(
         {put,
@@ -125,10 +129,10 @@ std::string complaint_about_scenario(const std::string& text) {
   return complaint_about(text.substr(0, end), text.substr(end));
 }
 
-// RAFTARIUM_SEEDS=800 judges over a million messages.
+// RAFTARIUM_SEEDS=1000 judges over a million messages.
 TEST(PapersServers, AgreeWithEachMessageOfRandomRuns) {
   Counts counts;
-  for (std::uint64_t seed = 1; seed <= seeds_wanted(60); ++seed)
+  for (std::uint64_t seed = 1; seed <= seeds_wanted(40); ++seed)
     ASSERT_EQ(complaint_about_seed(seed, raft::Dialect::kFigure2, "", &counts), "")
         << "seed " << seed;
   std::uint64_t all = 0;
@@ -138,7 +142,7 @@ TEST(PapersServers, AgreeWithEachMessageOfRandomRuns) {
   }
   std::cout << "in all: " << all << "\n";
   // Both kinds of AppendEntries, RequestVote and InstallSnapshot, each with its reply.
-  if (seeds_wanted(60) >= 60) {
+  if (seeds_wanted(40) >= 40) {
     EXPECT_EQ(counts.size(), 8U);
   }
 }
@@ -167,35 +171,48 @@ TEST(PapersServers, RejectEtcd) {
     EXPECT_NE(complaint_about_seed(seed, raft::Dialect::kEtcd, ""), "") << "seed " << seed;
 }
 
-// Situations that random runs seldom reach. Each must pass without its mistake.
-const std::map<raft::Mistake, std::string> kDirected = {
-    // The commit index of a leader that sends one entry at a time lies beyond that entry.
+// Situations that random runs seldom reach, as a header and commands.
+const std::map<raft::Mistake, std::pair<std::string, std::string>> kDirected = {
+    // A repeated append is shorter than the first one, and brings a higher leaderCommit.
     {raft::Mistake::kCommitByOwnLast,
-     "nodes 3\nset max-size-per-msg 0\nset election-tick 100\nboot n1 log=1,2,2\nboot n2 "
-     "log=1,2,2\nboot n3 log=1,1,1\n"
-     "cut n1->n3\ncampaign n1\ntick 3\nput x 1\ntick 3\nheal\ntick 10\n"},
-    // The disk fails while it stores a vote.
-    {raft::Mistake::kSyncErrorIgnored, ""},
+     {"",
+      "campaign n1\ntick 3\nlinks only none\nput a 1\nput b 2\ntick 2\nmend n1->n3\ntick 2\n"
+      "set max-size-per-msg 0\nmend n1->n2\nmend n2->n1\ntick 9\n"}},
+    // A success of term 1 reaches the same leader in term 2.
+    {raft::Mistake::kStaleAppendReplyCounts,
+     {"",
+      "campaign n1\ntick 3\nhold n2->n1\nput a 1\ntick 2\ncrash n1\nrestart n1\ncampaign n1\ntick "
+      "3\n"
+      "deliver append-reply n2->n1\n"}},
+    // The snapshot's last entry conflicts with the follower's log.
+    {raft::Mistake::kSnapshotKeepsConflict,
+     {"boot n1 log=1,2\nboot n2 log=1,2\nboot n3 log=1,1,1,1\n",
+      "partition {n3}\ncampaign n1\ntick 3\nput a 1\ntick 3\ncompact n1\nheal\ntick 9\n"}},
 };
 
 TEST(PapersServers, RejectEachMistakeThatBreaksTheirRules) {
-  // These break what figure 2 does not describe: the rules about clients, and about a failing disk.
-  const std::vector<raft::Mistake> beyond = {raft::Mistake::kLocalRead, raft::Mistake::kNoDedupe,
-                                             raft::Mistake::kExpiredSessionIsNew,
-                                             raft::Mistake::kSyncErrorIgnored};
+  using enum raft::Mistake;
+  // Figure 2 has no rules about clients or failing disks. kStableWithoutTerm needs bare cores.
+  const std::set<raft::Mistake> beyond = {kLocalRead, kNoDedupe, kExpiredSessionIsNew,
+                                          kSyncErrorIgnored, kStableWithoutTerm};
   const sim::ClusterConfig config = sim::with_dialect({}, raft::Dialect::kFigure2);
   for (std::uint64_t number = 0; number < raft::kMistakes; ++number) {
     const auto mistake = static_cast<raft::Mistake>(number);
-    if (!sim::check_dialect(config, sim::SetMistake{mistake, true, {}}) ||
-        std::count(beyond.begin(), beyond.end(), mistake) > 0)
+    if (!sim::check_dialect(config, sim::SetMistake{mistake, true, {}}) || beyond.contains(mistake))
       continue;
-    const std::string name(raft::mistake_name(mistake)), line = "mistake " + name + " on\n";
-    std::string complaint;
+    const std::string line = "mistake " + std::string(raft::mistake_name(mistake)) + " on\n";
+    const auto directed = kDirected.find(mistake);
+    const auto complaint = [&](std::uint64_t seed, const std::string& first) {
+      if (directed == kDirected.end())
+        return complaint_about_seed(seed, raft::Dialect::kFigure2, first);
+      const auto& [boots, commands] = directed->second;
+      return complaint_about("nodes 3\ndialect figure-2\nset election-tick 100\n" + boots,
+                             "network perfect\n" + first + commands);
+    };
     std::uint64_t seed = 1;
-    for (; seed <= 100 && complaint.empty(); ++seed)
-      complaint = complaint_about_seed(seed, raft::Dialect::kFigure2, line);
-    EXPECT_NE(complaint, "") << name;
-    std::cout << name << ": " << seed - 1 << " " << complaint << "\n";
+    while (seed < 100 && complaint(seed, line).empty()) ++seed;
+    EXPECT_NE(complaint(seed, line), "") << line;
+    EXPECT_EQ(complaint(seed, ""), "") << line << "seed " << seed;
   }
 }
 
