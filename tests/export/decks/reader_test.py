@@ -9,7 +9,7 @@ from pathlib import Path
 import pptx
 from pptx.enum.shapes import MSO_SHAPE, MSO_SHAPE_TYPE
 
-from deck_case import HERE, ROOT, export, leaves, run, text_of
+from deck_case import HERE, POINT, ROOT, export, leaves, run, text_of
 from package_rules import check_package
 from text_fit import overflowing
 
@@ -72,12 +72,18 @@ class Decks(unittest.TestCase):
 
     def test_nodes_cells_and_messages_are_named_shapes(self):
         shapes = by_name(titled(self.deck(HERE / "styles.md"), "n2 must wait"))
-        circle, crown = shapes["Node n1"].shapes
-        self.assertEqual((circle.auto_shape_type, circle.text, crown.shape_type), (MSO_SHAPE.OVAL, "n1", MSO_SHAPE_TYPE.FREEFORM))
-        cell = shapes["n3: Entry 3"]
+        circle, crown, rim, term = shapes["Node n1"].shapes
+        self.assertEqual([(one.auto_shape_type, one.text) for one in (circle, rim, term)], [(MSO_SHAPE.OVAL, text) for text in ("n1", "", "1")])
+        self.assertEqual(crown.shape_type, MSO_SHAPE_TYPE.FREEFORM)
+        cell, term, divider = shapes["n3: Entry 3"].shapes
         self.assertEqual((cell.auto_shape_type, cell.text), (MSO_SHAPE.ROUNDED_RECTANGLE, "y=2"))
+        self.assertEqual((term.shape_type, term.text, divider.text), (MSO_SHAPE_TYPE.TEXT_BOX, "1", ""))
+        # The command stands in the middle of the room that the term leaves.
+        self.assertTrue(cell.left < term.left < term.left + term.width < divider.left)
+        margins = cell.text_frame.margin_left - cell.text_frame.margin_right
+        self.assertAlmostEqual(cell.left + margins, divider.left, delta=2 * POINT)
         self.assertEqual([name for name in shapes if name.startswith("n2: ")], ["n2: Entry 1", "n2: Entry 2"])
-        self.assertEqual([name for name in shapes if name.startswith("Message")], ["Message n1→n2: entry 3"])
+        self.assertEqual([name for name in shapes if name.startswith("Message")], ["Message n1→n2: have 3?", "Message n1→n2: entry 3"])
         self.assertEqual([part.text for part in shapes["Message n1→n2: entry 3"].shapes if part.text], ["entry 3", "y=2"])
         self.assertRegex(description_of(shapes["Picture"]), "n1.* lead.*y=2")
 
@@ -156,9 +162,10 @@ class Decks(unittest.TestCase):
     def test_a_text_that_is_too_large_is_noticed(self):
         deck = self.deck(HERE / "styles.md")
         shapes = by_name(titled(deck, "All have x=1"))
-        for name in ("n2: Entry 2", "Sentence"):
-            shapes[name].width //= 3
-        self.assertEqual(overflowing(deck), ["x=1", shapes["Sentence"].text])
+        cell, term, _ = shapes["n2: Entry 2"].shapes
+        for shape in (cell, term, shapes["Sentence"]):
+            shape.width //= 3
+        self.assertEqual(overflowing(deck), ["x=1", "1", shapes["Sentence"].text])
 
 
 if __name__ == "__main__":
