@@ -39,7 +39,7 @@ raftarium_library(presenting
   idle_skip.cc
   lecture.cc
   live/class_offers.cc
-  live/class_skip.cc
+  live/crash_remark.cc
   live/decide_again.cc
   live/fresh_start.cc
   live/next_headline.cc
@@ -51,6 +51,7 @@ raftarium_library(presenting
   news.cc
   offers.cc
   pace.cc
+  play.cc
   play_pace.cc
   proof.cc
   scene_script.cc

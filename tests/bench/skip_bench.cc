@@ -4,8 +4,8 @@
 #include <cstdio>
 
 #include "app/presenting/controls.h"
-#include "app/presenting/live/class_skip.h"
 #include "app/presenting/movement.h"
+#include "app/presenting/play.h"
 #include "app/presenting/sight.h"
 #include "app/simulation/scenario/parser.h"
 #include "tests/bench/cpu_time.h"
@@ -28,7 +28,7 @@ Status measure(std::uint64_t nodes, const char* fault, const char* button) {
   bool playing = false;
   presenting::Controls controls;
   presenting::IdleSkip skip;
-  presenting::Flow flow;
+  presenting::PlayPace pace;
   presenting::Stage stage;
   presenting::LiveSight sight;
   RAFT_TRY(controls.press({venue, nullptr, playing}, button));
@@ -41,8 +41,9 @@ Status measure(std::uint64_t nodes, const char* fault, const char* button) {
       return has_time();
     };
     controls.pass({venue, nullptr, playing}, frame, has_time);
-    if (playing && !presenting::skip_before_class(skip, run, frame, 1, advance))
-      run.tick(flow.due(frame, 1));
+    if (playing)
+      presenting::play_frame(run, pace, skip, {presenting::PlayStyle::kForClass, frame, 1},
+                             advance);
     stage.show(run);
     sight.show(stage, {.seconds = frame, .ticks_per_second = 1, .session = &run});
     const double used = static_cast<double>(cpu_microseconds() - start) / 1e6;

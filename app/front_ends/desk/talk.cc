@@ -8,9 +8,9 @@
 #include "app/classroom/wall/wall.h"
 #include "app/export/svg.h"
 #include "app/pictures/class_picture/description.h"
-#include "app/presenting/live/class_skip.h"
 #include "app/presenting/live/wall_names.h"
 #include "app/presenting/offers.h"
+#include "app/presenting/play.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/parser.h"
@@ -192,14 +192,10 @@ bool Talk::pass(host::Host& host, double seconds) {
   controls_.pass(context(), seconds, has_time);
   double speed = controls_.ticks_per_second();
   if (state_.playing) {
-    constexpr double kSpeed = kFreeTicksPerSecond;
-    if (host.game() != nullptr) {
-      session().tick(pace_.due_evenly(seconds, kSpeed));
-    } else if (pace_.forbids(skip_, session(), kSpeed) ||
-               !presenting::skip_before_class(skip_, session(), seconds, kSpeed, advance)) {
-      session().tick(pace_.due(session(), seconds, kSpeed));
-    }
-    speed = std::max(pace_.ticks_per_second(kSpeed), skip_.ticks_per_second());
+    using enum presenting::PlayStyle;
+    speed = presenting::play_frame(
+        session(), pace_, skip_,
+        {host.game() != nullptr ? kEven : kForClass, seconds, kFreeTicksPerSecond}, advance);
   }
   const bool played = host.play(session(), venue_->runs(), seconds);
   if (played && host.game() != nullptr) speed = host.game()->ticks_per_second();

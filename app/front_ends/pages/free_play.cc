@@ -10,6 +10,7 @@
 #include "app/front_ends/pages/node_sheet.h"
 #include "app/pictures/desk_picture/cutting.h"
 #include "app/presenting/caption.h"
+#include "app/presenting/play.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/stores.h"
 #include "app/simulation/scenario/advice.h"
@@ -217,9 +218,9 @@ Status FreePlay::act(std::string_view line) {
 }
 
 void FreePlay::pass(double seconds) {
-  if (!skips_idle_ || pace_.forbids(skip_, session_, kTicksPerSecond) ||
-      !skip_.pass(session_, seconds, kTicksPerSecond))
-    session_.tick(pace_.due(session_, seconds, kTicksPerSecond));
+  using enum presenting::PlayStyle;
+  presenting::play_frame(session_, pace_, skip_,
+                         {skips_idle_ ? kSkipping : kPaced, seconds, kTicksPerSecond});
 }
 
 void FreePlay::follow_headline(double seconds) {

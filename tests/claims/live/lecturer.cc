@@ -2,9 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include <algorithm>
-
-#include "app/presenting/live/class_skip.h"
+#include "app/presenting/play.h"
 #include "tests/source_tree.h"
 
 namespace claims {
@@ -48,11 +46,10 @@ void Lecturer::click(raft::NodeId node) {
 
 void Lecturer::frame(double seconds) {
   controls.pass(context(), seconds);
-  if (playing &&
-      (pace_.forbids(skip_, run(), 1) || !presenting::skip_before_class(skip_, run(), seconds, 1)))
-    run().tick(pace_.due(run(), seconds, 1));
-  const double speed = playing ? std::max(pace_.ticks_per_second(1), skip_.ticks_per_second())
-                               : controls.ticks_per_second();
+  const double speed = playing
+                           ? presenting::play_frame(run(), pace_, skip_,
+                                                    {presenting::PlayStyle::kForClass, seconds, 1})
+                           : controls.ticks_per_second();
   const std::string before = sight.words.headline;
   if (lecture) {
     sight = lecture->show({seconds, speed});

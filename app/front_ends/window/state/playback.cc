@@ -15,7 +15,7 @@
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/front_ends/window/widgets/key_names.h"
-#include "app/presenting/live/class_skip.h"
+#include "app/presenting/play.h"
 #include "app/simulation/decisions/follow.h"
 #include "app/simulation/decisions/words.h"
 #include "app/simulation/scenario/impossible.h"
@@ -184,25 +184,15 @@ void Playback::pass(double seconds) {
     return;
   }
   const double chosen = kTicksPerSecond * kSpeeds[static_cast<std::size_t>(state_.speed)].factor;
-  const double passed = std::min(seconds, 0.25);
-  presenting::IdleSkip& skip = readings_.skip;
-  presenting::PlayPace& pace = readings_.pace;
+  using enum presenting::PlayStyle;
   // A user who has slowed time down wants to watch the timers. A class must never wait for one.
-  const bool skips = has_audience(state_) || (state_.skips_idle && state_.speed >= kFirstSpeed);
-  if (skips && plays_freely() && !pace.forbids(skip, session_, chosen)) {
-    const auto more = frame_share();
-    const auto go_on = [&](sim::Duration by) { return advance(by) && more(); };
-    const bool has_skipped =
-        has_audience(state_) ? presenting::skip_before_class(skip, session_, passed, chosen, go_on)
-                             : skip.pass(session_, passed, chosen, go_on);
-    state_.skipping = skip.is_on() && state_.playing;
-    if (has_skipped) return;
-  } else if (skip.is_on()) {
-    skip = {};
-  }
-  const sim::Duration due =
-      plays_freely() ? pace.due(session_, passed, chosen) : pace.due_evenly(passed, chosen);
-  if (due.millis > 0) advance(due);
+  auto style = state_.skips_idle && state_.speed >= kFirstSpeed ? kSkipping : kPaced;
+  if (has_audience(state_)) style = kForClass;
+  const auto more = frame_share();
+  presenting::play_frame(session_, readings_.pace, readings_.skip,
+                         {plays_freely() ? style : kEven, std::min(seconds, 0.25), chosen},
+                         [&](sim::Duration by) { return advance(by) && more(); });
+  state_.skipping = readings_.skip.is_on() && state_.playing;
 }
 
 bool Playback::hides_mistakes() const {

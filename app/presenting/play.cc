@@ -1,5 +1,6 @@
-#include "app/presenting/live/class_skip.h"
+#include "app/presenting/play.h"
 
+#include <algorithm>
 #include <cmath>
 #include <cstdint>
 
@@ -23,8 +24,7 @@ bool waits_for_slow_leftovers(const sim::ClusterView& view) {
   return has_one;
 }
 
-}  // namespace
-
+// Works like IdleSkip::pass().
 bool skip_before_class(IdleSkip& skip, session::Session& session, double seconds,
                        double ticks_per_second, const IdleSkip::Advance& advance) {
   using Kind = analysis::AwaitedTimer::Kind;
@@ -44,12 +44,34 @@ bool skip_before_class(IdleSkip& skip, session::Session& session, double seconds
   constexpr double kFaster = 6;
   const sim::Duration by{
       static_cast<std::uint64_t>(std::ceil(kFaster * ticks_per_second * seconds * 1000))};
-  if (advance) {
-    advance(by);
-  } else {
-    session.tick(by);
-  }
+  advance(by);
   return true;
+}
+
+}  // namespace
+
+double play_frame(session::Session& session, PlayPace& pace, IdleSkip& skip, const PlayFrame& frame,
+                  const IdleSkip::Advance& advance) {
+  const IdleSkip::Advance tick = [&session](sim::Duration by) {
+    session.tick(by);
+    return true;
+  };
+  const IdleSkip::Advance& move = advance ? advance : tick;
+  const double seconds = frame.seconds, chosen = frame.ticks_per_second;
+  bool has_skipped = false;
+  if (frame.style >= PlayStyle::kSkipping && !pace.forbids(skip, session, chosen)) {
+    has_skipped = frame.style == PlayStyle::kForClass
+                      ? skip_before_class(skip, session, seconds, chosen, move)
+                      : skip.pass(session, seconds, chosen, move);
+  } else if (skip.is_on()) {
+    skip = {};
+  }
+  if (!has_skipped) {
+    const sim::Duration due = frame.style == PlayStyle::kEven ? pace.due_evenly(seconds, chosen)
+                                                              : pace.due(session, seconds, chosen);
+    if (due.millis > 0) move(due);
+  }
+  return std::max(pace.ticks_per_second(chosen), skip.ticks_per_second());
 }
 
 }  // namespace presenting

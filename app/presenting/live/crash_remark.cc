@@ -1,0 +1,22 @@
+#include "app/presenting/live/crash_remark.h"
+
+#include <variant>
+
+#include "app/simulation/decisions/decision.h"
+
+namespace presenting {
+
+words::Phrase crash_remark(const News& news) {
+  if (!news.stop) return {};
+  for (const decisions::Decision& one : *news.stop) {
+    const decisions::Write* commit = one.write_of(decisions::ValueKind::kCommit);
+    if (one.id.event == news.told.event && commit != nullptr &&
+        one.rule == decisions::AnyRule(decisions::WorldRule::kCrashes) &&
+        commit->now < one.seen.commit.value && !std::holds_alternative<sim::DiskLost>(one.detail))
+      return words::phrase("{1} had not stored its commit index {2}, so that falls to {3}",
+                           one.who.node, one.seen.commit, commit->now);
+  }
+  return {};
+}
+
+}  // namespace presenting
