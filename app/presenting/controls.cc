@@ -1,6 +1,7 @@
 #include "app/presenting/controls.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <tuple>
 #include <utility>
@@ -79,6 +80,12 @@ RunMoment run_moment_of(Venue& venue) {
   return {venue.runs(), session->active_branch(), session->position()};
 }
 
+// The same without the time that has passed since the latest event.
+using RunEvent = std::tuple<std::uint64_t, std::size_t, std::uint64_t>;
+RunEvent event_of(const RunMoment& moment) {
+  return {std::get<0>(moment), std::get<1>(moment), std::get<2>(moment).events};
+}
+
 bool hides_mistakes(const Controls::Context& context) {
   return context.lecture != nullptr ? context.lecture->hides_mistakes() : context.hides_mistakes;
 }
@@ -116,7 +123,11 @@ struct Controls::State {
   double speed = 0;
   RunMoment left_at;                  // where the motion has left the run
   std::optional<RunMoment> furthest;  // where Step back was first pressed
-  words::Phrase why_none;             // why nothing happens next; it holds only at `left_at`
+  // Where "What happens next" has begun, by where it has ended. It passes some stops of the record,
+  // such as elections that fail again, and Step back must not end at those.
+  std::map<RunEvent, sim::Position> came_from;
+  sim::Position next_from;
+  words::Phrase why_none;  // why nothing happens next; it holds only at `left_at`
   // The run, and the lecture's place and jumps, at the last look.
   std::optional<std::tuple<std::uint64_t, Lecture::Place, std::uint64_t>> turn;
 };
@@ -128,27 +139,21 @@ ControlList Controls::State::bar(const Context& context) const {
   ControlList all;
   const bool has_exhibit =
       can_act && follows_script(context) && context.lecture->press().sight.content.exhibit;
-  const Control all_nodes{{"all-nodes", tr("All nodes"), tr("Show the whole cluster")}, kAllNodes};
-  if (close_up.message != 0 && can_act) {
-    all.push_back(all_nodes);
-    for (QuickOffer& offer : class_message_offers(view, close_up.message))
-      all.push_back({std::move(offer), kCommand, 1});
-    // The receiver may need time for its disk.
-    if (!all[1].enabled()) all.push_back({tick_offer(), kTick, 2});
-  } else {
-    all.push_back({{"step-back", tr("Step back"), tr("Go to the previous stop")}, kStepBack, 1});
-    all.push_back({{"play", context.playing ? tr("Pause") : tr("Play"),
-                    tr("Start or stop time. Long waits are skipped")},
-                   kPlay,
-                   1});
-    all.push_back(
-        {{"next", tr("What happens next"), tr("Play up to the next headline")}, kNext, 1});
-    if (close_up || !can_act) all.push_back({tick_offer(), kTick, 1});
-    if (close_up || has_exhibit) all.push_back(all_nodes);
-  }
+  all.push_back({{"step-back", tr("Step back"), tr("Go to the previous stop")}, kStepBack, 1});
+  all.push_back({{"play", context.playing ? tr("Pause") : tr("Play"),
+                  tr("Start or stop time. Long waits are skipped")},
+                 kPlay,
+                 1});
+  all.push_back({{"next", tr("What happens next"), tr("Play up to the next headline")}, kNext, 1});
+  if (close_up || !can_act) all.push_back({tick_offer(), kTick, 1});
+  if (close_up || has_exhibit)
+    all.push_back({{"all-nodes", tr("All nodes"), tr("Show the whole cluster")}, kAllNodes});
   if (!can_act) return all;
   if (const sim::NodeView* node = view.node(close_up.node)) {
     all.push_back({close_up_offer(*node), kCommand, 2});
+  } else if (close_up.message != 0) {
+    for (QuickOffer& offer : class_message_offers(view, close_up.message))
+      all.push_back({std::move(offer), kCommand, 2});
   } else if (!has_exhibit && !close_up) {
     // These buttons stand in pairs.
     int count = 0;
@@ -209,6 +214,7 @@ void Controls::State::notice_turn(const Context& context) {
                        lecture != nullptr ? lecture->jumps() : 0);
   if (std::exchange(turn, now).value_or(now) != now) {
     furthest.reset();
+    came_from.clear();
     chosen = {};
     close_up = {};
     wants_columns = has_sheet = false;
@@ -252,13 +258,18 @@ Status Controls::State::start_time(const Context& context, Control::Deed deed) {
   if (!retraces) furthest.reset();
   if (deed == kStepBack) {
     furthest = furthest.value_or(here);
-    return go_to_previous_stop(context.venue);
+    const auto known = came_from.find(event_of(here));
+    if (known == came_from.end()) return go_to_previous_stop(context.venue);
+    const session::AtPosition before{known->second};
+    return context.venue.session() != nullptr ? context.venue.session()->seek(before)
+                                              : context.venue.trace()->go_to(before);
   }
   if (deed != kNext || !retraces) RAFT_TRY(leave_script(context));
   context.playing = deed == kPlay;
   if (deed == kTick) tick_end = view_in(context.venue).position.at + sim::ticks(1);
   if (deed == kNext) {
     next.emplace(context.venue);
+    next_from = view_in(context.venue).position;
     chosen = {};
   }
   left_at = run_moment_of(context.venue);
@@ -413,6 +424,8 @@ void Controls::pass(const Context& context, double seconds, const std::function<
     state.next->pass(context.venue, passed, has_time);
     state.why_none = state.next->why_none();
     if (state.next->over()) state.next.reset();
+    if (!state.next && state.next_from.events < view_in(context.venue).position.events)
+      state.came_from[event_of(run_moment_of(context.venue))] = state.next_from;
   } else {
     state.play_tick(context.venue, state.flow.due(passed, 1 / kSecondsOfTickButton));
   }

@@ -5,6 +5,7 @@
 
 #include "app/explaining/explain/request_situation.h"
 #include "app/explaining/explain/surprises.h"
+#include "app/presenting/live/crash_remark.h"
 #include "app/presenting/nearby_commands.h"
 #include "app/presenting/stops.h"
 #include "app/simulation/decisions/follow.h"
@@ -71,6 +72,7 @@ Headline news_as_headline(const News& news, const Headline& usual) {
       news.change == decisions::Weight::kElection || news.change == decisions::Weight::kPreVote;
   if (!has_rule || (usual.topic < HeadlineTopic::kRequest && !starts_election))
     out.next.push_back(usual.first);
+  out.next.push_back(crash_remark(news));
   if (!has_rule && usual.topic < HeadlineTopic::kFault)
     out.next.insert(out.next.end(), usual.next.begin(), usual.next.end());
   std::erase(out.next, words::Phrase());

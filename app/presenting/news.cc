@@ -249,7 +249,9 @@ News news_of_action(const ToldRun& run, const session::RecordedCommand& action) 
       (option != nullptr && option->key == "client-timeout"))
     return {};
   const words::CommandWords told = words::command_words(*action.parsed(), action.line);
-  return told.title.key().empty() ? News{} : News{{event, told.deed, told.meaning}};
+  if (told.title.key().empty()) return {};
+  // A mistake's name is a word of the scenario language, and its meaning says more.
+  return {{event, action.as<sim::SetMistake>() != nullptr ? told.title : told.deed, told.meaning}};
 }
 
 bool is_overtaken(const ToldRun& run, const News& news) {

@@ -285,6 +285,12 @@ TEST(WhatIfInWatch, HasTheSameSheetAndReset) {
               h.click("what-if.vote-not-stored"));
   EXPECT_TRUE(h.view().nodes.back().options.pre_vote);
   EXPECT_TRUE(h.draws("Rule off: storing the vote") && h.draws("Changed: with pre-vote"));
+  float logs_end = 0, sheet_begin = 1280;
+  for (const Fonts::Drawn& text : h.drawn()) {
+    if (text.pane == "###logs") logs_end = std::max(logs_end, text.right);
+    if (text.pane == "###what-if") sheet_begin = std::min(sheet_begin, text.left);
+  }
+  EXPECT_TRUE(logs_end > 0 && logs_end < sheet_begin) << logs_end << " " << sheet_begin;
   h.key(key::kEscape);
   EXPECT_FALSE(h.has("what-if.reset"));
   ASSERT_TRUE(h.click("mistakes") && h.click("what-if.reset"));

@@ -13,6 +13,7 @@ raftarium_library(explain
   gone_entries.cc
   line_parts.cc
   moments.cc
+  network_words.cc
   obstacle_words.cc
   part_words.cc
   printed_log.cc

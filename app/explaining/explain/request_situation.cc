@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "app/explaining/explain/network_words.h"
 #include "app/explaining/explain/obstacle_words.h"
 #include "app/simulation/analysis/applying.h"
 #include "app/simulation/analysis/clients.h"
@@ -49,7 +50,8 @@ std::vector<Phrase> missing_copy_words(const ClusterView& view, const NodeView& 
     if (has_it && analysis::on_link(view, node.id, leader.id).flow() == Flow::kBlocked) {
       near.insert(near.begin(), phrase("{1} has a copy, but its answers are lost", node.id));
     } else if (obstacle.flow() != Flow::kFree) {
-      (obstacle.flow() == Flow::kBlocked ? far : near).push_back(obstacle_words(obstacle));
+      (obstacle.flow() == Flow::kBlocked ? far : near)
+          .push_back(obstacle_in_network(view, obstacle));
     } else if (node.last < leader.snapshot_index) {
       near.push_back(phrase("{1} needs a snapshot before it can store a copy", node.id));
     } else {
@@ -61,6 +63,7 @@ std::vector<Phrase> missing_copy_words(const ClusterView& view, const NodeView& 
   if (analysis::tally(view, leader, is_free).is_majority())
     return {phrase("a leader commits an entry once a majority has stored it")};
   near.insert(near.end(), far.begin(), far.end());
+  near.erase(std::unique(near.begin(), near.end()), near.end());
   near.resize(std::min<std::size_t>(near.size(), 2));
   return near;
 }

@@ -94,12 +94,11 @@ Phrase row_note(const sim::ClusterView& view, const sim::NodeView& node,
   const sim::NodeView* leader = view.node(view.leader);
   // With a rule switched off, this log may yet win against the committed one.
   const auto errs = [](const sim::NodeView& one) { return !one.mistakes.empty(); };
+  const std::uint64_t rival = first_under(analysis::Threat::kRival, node, leader);
+  if (rival != 0 && std::any_of(view.nodes.begin(), view.nodes.end(), errs)) return {};
   if (const std::uint64_t first = first_under(analysis::Threat::kDoomed, node, leader); first != 0)
-    return std::any_of(view.nodes.begin(), view.nodes.end(), errs)
-               ? Phrase()
-               : phrase("will lose {1}", entries_from(first));
-  if (const std::uint64_t first = first_under(analysis::Threat::kRival, node, leader); first != 0)
-    return phrase("may lose {1}", entries_from(first));
+    return phrase("will lose {1}", entries_from(first));
+  if (rival != 0) return phrase("may lose {1}", entries_from(rival));
   if (scene::cell_view(node, node.last.value, leader).state == scene::CellState::kUnsynced) {
     const Phrase waiting = entries_from(std::max(node.durable.value + 1, node.first.value));
     return node.disk_full ? phrase("has not stored {1}", waiting)

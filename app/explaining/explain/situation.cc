@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/explaining/explain/network_words.h"
 #include "app/explaining/explain/obstacle_words.h"
 #include "app/explaining/explain/request_situation.h"
 #include "app/simulation/analysis/elections.h"
@@ -203,7 +204,7 @@ Phrase lag_words(const ClusterView& view, const NodeView& leader, const NodeView
     return phrase("{1} has compacted entries that {2} lacks, so it needs a snapshot", leader.id,
                   node.id);
   const analysis::Obstacle link = analysis::between(view, leader.id, node.id);
-  if (link.flow() != Flow::kFree) return obstacle_words(link);
+  if (link.flow() != Flow::kFree) return obstacle_in_network(view, link);
   if (view.config.program == nullptr && leader.options.heartbeat_tick > 1 &&
       analysis::awaited_timer(view).kind == analysis::AwaitedTimer::Kind::kHeartbeat)
     return phrase("{1} sends its next heartbeat in {2}", leader.id,
@@ -249,7 +250,7 @@ Phrase tolerated_fault_words(const ClusterView& view, const NodeView& leader) {
     away.push_back(node.id);
     down += node.state == sim::NodeState::kDown ? 1 : 0;
   }
-  if (away.empty()) return obstacle_words(analysis::worst_obstacle(view));
+  if (away.empty()) return obstacle_in_network(view, analysis::worst_obstacle(view));
   const NodeView& last = *view.node(away.back());
   if (away.size() == 1 && !analysis::is_up(last)) return obstacle_words(analysis::at_node(last));
   if (away.size() == 1) return phrase("{1} is cut off from it", last.id);

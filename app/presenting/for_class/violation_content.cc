@@ -56,7 +56,7 @@ raft::EntryPtr entry_to_mark(const Stage& stage, const Subject& subject) {
 picture::Note note_for(const Stage& stage, const sim::NodeView& node, const raft::Entry& entry) {
   const raft::EntryPtr own = entry_of(node, entry.index.value);
   if (own != nullptr && node.commit >= entry.index)
-    return {own->term == entry.term ? phrase("committed") : phrase("committed, too"),
+    return {own->term == entry.term ? phrase("committed") : phrase("committed another one"),
             own->term != entry.term};
   if ((own != nullptr && own->term == entry.term) || node.first > entry.index || node.unknown.last)
     return {};

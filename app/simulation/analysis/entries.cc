@@ -121,7 +121,9 @@ std::vector<OpenEntry> open_entries(const ClusterView& view) {
 // last index that both reach.
 Threat threat_to(const NodeView& node, raft::Index index, const NodeView* leader) {
   if (index <= node.commit) return Threat::kNone;
-  if (node.committed != nullptr) {
+  // With a rule switched off, this log may yet win against the committed one.
+  const bool keeps_rules = node.mistakes.empty();
+  if (node.committed != nullptr && keeps_rules) {
     const raft::Index shared = std::min(index, node.committed->last());
     const raft::Term committed = node.committed->at(shared);
     if (committed.value != 0 && !overrules(leader, *node.committed, shared)) {
@@ -137,7 +139,7 @@ Threat threat_to(const NodeView& node, raft::Index index, const NodeView* leader
     const raft::Index shared = std::min(index, end);
     return has_other_term(node, shared, term_in_log(*leader, shared));
   };
-  if (differs_up_to(leader->commit)) return Threat::kDoomed;
+  if (keeps_rules && differs_up_to(leader->commit)) return Threat::kDoomed;
   return differs_up_to(leader->last) ? Threat::kRival : Threat::kNone;
 }
 

@@ -150,6 +150,14 @@ struct CommandTeller {
     const auto happens = [](const std::optional<sim::Ratio>& share) {
       return share && percent(*share) > 0;
     };
+    if (c.from == sim::Endpoint{} && c.to == sim::Endpoint{} && !happens(c.duplicate)) {
+      if (happens(c.loss))
+        return {phrase("The network changes"), phrase("From now on, {1} % of all messages get lost",
+                                                      percent(c.loss.value_or(sim::Ratio{})))};
+      if (c.delay)
+        return {phrase("The network changes"), phrase("From now on, messages take up to {1} ticks",
+                                                      sim::short_text(c.delay->high))};
+    }
     return {phrase("The network changes"),
             happens(c.loss) ? phrase("From now on, {3} % of the messages from {1} to {2} get lost",
                                      from, to, percent(c.loss.value_or(sim::Ratio{})))
@@ -225,6 +233,19 @@ struct CommandTeller {
       return {phrase("Check-quorum is switched on"),
               {},
               phrase("A leader now checks regularly whether a majority still answers it")};
+    }
+    if (c.key == "equal-timeouts" && on_everywhere) {
+      return {phrase("Election timeouts are no longer random"),
+              {},
+              phrase("Nodes that time out together can split the votes, again and again")};
+    }
+    if (c.node == raft::kNoNode && c.value == "off") {
+      if (c.key == "pre-vote") return {phrase("Pre-vote is switched off")};
+      if (c.key == "check-quorum") return {phrase("Check-quorum is switched off")};
+      if (c.key == "equal-timeouts")
+        return {phrase("Election timeouts are random"),
+                {},
+                phrase("One node usually times out first, and wins before the others ask")};
     }
     if (c.key == "apply-latency" && c.node == raft::kNoNode) {
       const bool at_once = c.value.find_first_not_of("0.") == std::string::npos;

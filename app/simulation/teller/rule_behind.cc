@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/repeats.h"
 #include "app/simulation/teller/reason.h"
+#include "app/support/words/lists.h"
 
 namespace words {
 namespace {
@@ -15,7 +17,7 @@ Phrase rule_of_role(const sim::Fact& fact) {
                                   : phrase("a candidate leads once a majority has voted for it");
   }
   if (fact.role == raft::Role::kPreCandidate)
-    return phrase("with pre-vote, a node first asks if it could win");
+    return phrase("a node first asks if it could win, so that it deposes no leader in vain");
   if (fact.role == raft::Role::kCandidate) {
     return event.reason == raft::Reason::kElectionTimeout
                ? phrase("a node that hears from no leader in time starts an election")
@@ -62,6 +64,18 @@ Phrase rule_of_fact(const sim::Fact& fact, bool leads) {
   return {};
 }
 
+// A count of the disks may stand beside these words, and the leader knows of fewer copies.
+Phrase remark_on_commit(const sim::Fact& fact, const sim::NodeView& leader) {
+  const raft::Event& commit = fact.core;
+  const raft::EntryPtr entry = analysis::entry_at(leader, fact.commit);
+  if (entry == nullptr || entry->term != fact.term || commit.votes.voters == 0) return {};
+  if (entry->data.empty() && entry->type == raft::EntryType::kNormal && fact.commit.value > 1)
+    return phrase("a new leader commits older entries only with one of its own: the no-op");
+  if (commit.votes.voters == 1 || commit.votes.joint || commit.other_term < commit.term) return {};
+  return phrase("{1} needs only a majority, and knows of the copies on {2}", fact.node,
+                node_list(commit.members));
+}
+
 // Says what is special about the entry that the fact appends or commits. May be empty.
 Phrase remark_on_entry(const sim::Fact& fact, const sim::NodeView& node) {
   const bool commits = fact.kind == sim::FactKind::kCommit;
@@ -73,7 +87,7 @@ Phrase remark_on_entry(const sim::Fact& fact, const sim::NodeView& node) {
     return phrase("it changes its store when it applies the entry");
   if (!commits && fact.entries.back()->type != raft::EntryType::kNormal)
     return phrase("here a change counts once it is applied; in the paper, at once");
-  return {};
+  return commits && fact.role == raft::Role::kLeader ? remark_on_commit(fact, node) : Phrase();
 }
 
 }  // namespace

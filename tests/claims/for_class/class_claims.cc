@@ -135,7 +135,7 @@ bool leads_without(const M& m, const std::function<bool(const raft::Entry&)>& is
 
 void add_notes(Book<M>& book) {
   book.claim("committed", [](const Said&, M& m) { return own(m).commit >= m.highlighted; });
-  book.claim("committed, too", [](const Said&, M& m) {
+  book.claim("committed another one", [](const Said&, M& m) {
     return own(m).commit >= m.highlighted && commits_of(m).size() > 1;
   });
   book.claim("will be lost", [](const Said&, M& m) {

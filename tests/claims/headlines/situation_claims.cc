@@ -482,6 +482,18 @@ void add_fault_claims(Book<H>& book) {
              [=](S s, H& h) { return link(s, h).quality.loss.numerator > 0; });
   book.claim("the link from {1} to {2} is slow",
              [=](S s, H& h) { return link(s, h).quality.delay.high > sim::ticks(2); });
+  for (const bool slow : {false, true}) {
+    book.claim(slow ? "all links are slow" : "all links lose some messages", [slow](S, H& h) {
+      return 0 == count_nodes(h, [&](NodeId from) {
+               return 0 < count_nodes(h, [&](NodeId to) {
+                        if (from == to) return false;
+                        const sim::LinkQuality quality = link_in(h, from, to).quality;
+                        return slow ? quality.delay.high <= sim::ticks(2)
+                                    : quality.loss.numerator == 0;
+                      });
+             });
+    });
+  }
   book.claim("{1}'s disk is full",
              [](S s, H& h) { return h.view.node(s.node(1))->waits_for_room; });
   book.claim("{1}'s disk is stalled", [](S s, H& h) {

@@ -85,7 +85,8 @@ TEST_F(HeadlineClaims, EachTemplateHasAClaim) {
   EXPECT_EQ(
       book_.unclaimed(templates_in(
           {"app/explaining/explain/situation.cc", "app/explaining/explain/request_situation.cc",
-           "app/explaining/explain/surprises.cc", "app/explaining/explain/timer_words.cc"})),
+           "app/explaining/explain/surprises.cc", "app/explaining/explain/timer_words.cc",
+           "app/explaining/explain/network_words.cc"})),
       "");
 }
 
@@ -119,6 +120,7 @@ TEST_F(HeadlineClaims, HoldInRareRuns) {
         "partition {n1}\nput x 1 via n1\ntick 1\ncrash n1\nrestart n1\ntick 201\n",
         "put x 1\ntick 3\nhold c1->n1\nput x 2\ntick 1\ncut n1->c1\nrelease c1->n1\ntick 25\n",
         "set apply-latency 8\nput y 5\ntick 5\ncrash n1\ntick 60\n",
+        "link *->* loss=1/4\nput x 1\ntick 6\n", "link *->* delay=2..4\nput x 1\ntick 9\n",
         "pause n1\nput x 1\nscan a z\ntick 25\n"})
     read(run_of_text(std::string("nodes 3\ncampaign n1\nuntil converged\n") + rest), "");
 }

@@ -71,8 +71,7 @@ TEST_F(ClassControls, AnOldEntryIsCommittedTogetherWithTheNewTerm) {
       "n2\n");
   while (clicks < 8 && !sight.words.headline.starts_with("n2 commits"))
     ASSERT_TRUE(what_happens_next());
-  EXPECT_THAT(words(),
-              HasSubstr("Older entries are committed together with entry 3 of the new term"));
+  EXPECT_THAT(words(), HasSubstr("A new leader commits older entries only with one of its own"));
 }
 
 TEST_F(ClassControls, WhatHappensNextNamesASplitVote) {

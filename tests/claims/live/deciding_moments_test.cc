@@ -420,6 +420,80 @@ TEST_F(DecidingMoment, InALectureNextRetracesWhatStepBackHasTakenBack) {
   EXPECT_EQ(run().branches(), branches);
 }
 
+TEST_F(DecidingMoment, StepBackEndsOnlyWhereNextHasStopped) {
+  for (const std::uint64_t seed : seeds_to_play(12)) {
+    controls = {};
+    open_run(run_of_seed(seed).recording, session::AtEvent{0});
+    std::vector<Event> stops = {0};
+    for (int presses = 0; presses < 40; ++presses) {
+      next_stops(1);
+      if (run().position().events > stops.back()) stops.push_back(run().position().events);
+    }
+    for (stops.pop_back(); !stops.empty(); stops.pop_back()) {
+      ASSERT_TRUE(press("step-back"));
+      ASSERT_EQ(run().position().events, stops.back()) << "seed " << seed;
+    }
+  }
+}
+
+constexpr const char* kCalmCluster = "network perfect\ncampaign n1\nuntil converged\ntick 2\n";
+
+TEST_F(DecidingMoment, ACommitSaysWhatTheLeaderKnowsAndACrashWhatItLoses) {
+  open(kCalmCluster);
+  ASSERT_TRUE(press("write"));
+  ASSERT_EQ(next_stops(2).back(), "n1 commits entry 2");
+  EXPECT_THAT(wall(), testing::AllOf(HasSubstr("n1 needs only a majority"), HasSubstr("5 of 5"),
+                                     testing::Not(HasSubstr("3 of 5"))));
+  click({1});
+  ASSERT_TRUE(press("crash"));
+  EXPECT_THAT(words(), HasSubstr("n1 had not stored its commit index 2, so that falls to 1."));
+  ASSERT_TRUE(press("play") && reads_within(30, "only with one of its own: the no-op"));
+  EXPECT_THAT(wall(), HasSubstr("A new leader commits"));
+}
+
+TEST_F(DecidingMoment, ASwitchIsToldInPlainWords) {
+  const std::map<std::string, std::string> told = {
+      {"slow-network", "From now on, messages take up to 4 ticks"},
+      {"lost-messages", "From now on, 25 % of all messages get lost"},
+      {"equal-timeouts", "Election timeouts are no longer random. Nodes that time out together"},
+      {"vote-not-stored", "We break a rule of Raft on purpose. With this mistake"}};
+  for (const auto& [name, wanted] : told) {
+    open(kCalmCluster);
+    ASSERT_TRUE(press("what-if") && press("what-if." + name));
+    EXPECT_THAT(words(), testing::StartsWith(wanted));
+    ASSERT_TRUE(press("what-if." + name));
+    EXPECT_THAT(words(), testing::Not(HasSubstr(name)));
+  }
+}
+
+TEST_F(DecidingMoment, NoLinkIsNamedIfAllAreAlike) {
+  for (const auto& [link, wanted] : std::map<std::string, std::string>{
+           {"*->* loss=1/100", "all links lose some messages"},
+           {"*->* delay=2..3", "all links are slow"},
+           {"n1->n2 delay=2..3", "the link from n1 to n2 is slow"}}) {
+    open(kCalmCluster + ("link " + link + "\ntick 9\n"));
+    EXPECT_EQ(sight.words.headline, "n1 leads, and " + wanted);
+  }
+}
+
+TEST_F(DecidingMoment, NoEntryIsDoomedWhileARuleIsOff) {
+  for (const bool errs : {false, true}) {
+    open(kCalmCluster + std::string(errs ? "mistake vote-without-log-check on\n" : "") +
+         "partition {n1}\nput x 1 via n1\ntick 2\ncampaign n2\ntick 5\n");
+    EXPECT_EQ(sight.content.node({1})->log->stretch_at(2)->state,
+              errs ? picture::EntryState::kStored : picture::EntryState::kDoomed);
+  }
+}
+
+TEST_F(DecidingMoment, TheButtonsOfTimeKeepTheirPlacesInACloseUp) {
+  open(kCandidateIsBehind);
+  next_stops(1);
+  controls.open_message(context(), run().view().messages.front().id);
+  std::string names;
+  for (const presenting::Button& one : controls.bar(context())) names += one.name + " ";
+  EXPECT_EQ(names, "step-back play next tick all-nodes deliver drop duplicate delay what-if ");
+}
+
 TEST_F(DecidingMoment, WhatIfTellsTheDecisionThatItHasPlayedAgain) {
   open(kCandidateIsBehind);
   next_stops(1);

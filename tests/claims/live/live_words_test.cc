@@ -71,6 +71,30 @@ void add_rule_claims(Book<LiveMoment>& book) {
     return s.number(1) == m.news.entry.value && commits_older(m) != true &&
            is_true_count(s.clause(3), m.record, fact_of(m, FactKind::kCommit));
   });
+  book.claim("{1} needs only a majority, and knows of the copies on {2}", [=](const Said& s, M& m) {
+    const NodeState& leader = m.record.node(s.node(1), m.told);
+    const auto holders = s.nodes(2);
+    const auto has_had_it = [&](NodeId id) {
+      return nullptr != m.record.last(0, m.told, [&](const Fact& fact) {
+        return fact.node == id && fact.last >= m.news.entry;
+      });
+    };
+    return s.node(1) == m.news.node && commits_older(m) != true &&
+           2 * holders.size() > leader.members.voters.size() &&
+           std::ranges::all_of(holders, has_had_it);
+  });
+  book.claim("a new leader commits older entries only with one of its own: the no-op",
+             [](const Said&, M& m) {
+               const NodeState& leader = m.record.node(m.news.node, m.told);
+               const raft::EntryPtr entry = leader.entry(m.news.entry.value);
+               return entry->data.empty() && entry->term.value == leader.term;
+             });
+  book.claim("{1} had not stored its commit index {2}, so that falls to {3}",
+             [](const Said& s, M& m) {
+               const NodeState& now = m.record.node(s.node(1), m.told);
+               return m.record.node(s.node(1), m.told - 1).commit == s.number(2) &&
+                      now.commit == s.number(3) && now.state == sim::NodeState::kDown;
+             });
   book.claim("older entries are committed together with entry {1} of the new term",
              [=](const Said& s, M& m) {
                return s.number(1) == m.news.entry.value && commits_older(m) != false;
@@ -85,7 +109,7 @@ void add_rule_claims(Book<LiveMoment>& book) {
                        "here a change counts once it is applied; in the paper, at once",
                        "a snapshot has all that its sender had applied", "the trace ends here",
                        "a candidate leads once a majority has voted for it",
-                       "with pre-vote, a node first asks if it could win",
+                       "a node first asks if it could win, so that it deposes no leader in vain",
                        "with check-quorum, a leader without a majority steps down",
                        "a newer term beats an older one",
                        "too many voters have refused, so no majority is left for it",

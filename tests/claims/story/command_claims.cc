@@ -156,6 +156,18 @@ void add_message_commands(StoryBook& book) {
                           return kOnLink(said, given) && given.delay &&
                                  given.delay->high.millis == said.tick(3).millis;
                         });
+  const auto is_for_all = [](const sim::SetLink& given) {
+    return given.from == sim::Endpoint{} && given.to == sim::Endpoint{};
+  };
+  command<sim::SetLink>(book, {"From now on, {1} % of all messages get lost"},
+                        [is_for_all](const Said& said, const auto& given) {
+                          return is_for_all(given) && is_percent(given.loss, said.number(1));
+                        });
+  command<sim::SetLink>(book, {"From now on, messages take up to {1} ticks"},
+                        [is_for_all](const Said& said, const auto& given) {
+                          return is_for_all(given) && given.delay &&
+                                 given.delay->high.millis == said.tick(1).millis;
+                        });
   command<sim::Hold>(book, {"Messages are held"}, kAny);
   command<sim::Hold>(book, {"Messages from {1} to {2} are held back"}, kOnLink);
   command<sim::Release>(book, {"Messages travel again"}, kAny);
@@ -229,20 +241,30 @@ void add_setting_commands(StoryBook& book) {
                              return given.on && kAtNode(said, given) &&
                                     raft::mistake_name(given.mistake) == said.text(2);
                            });
-  const auto switches_on = [](std::string_view key) {
-    return [key](const Said&, const sim::SetOption& given) {
-      return given.key == key && given.value == "on" && given.node == raft::kNoNode;
+  const auto switches = [](std::string_view key, std::string_view value = "on") {
+    return [key, value](const Said&, const sim::SetOption& given) {
+      return given.key == key && given.value == value && given.node == raft::kNoNode;
     };
   };
+  command<sim::SetOption>(book, {"Pre-vote is switched off"}, switches("pre-vote", "off"));
+  command<sim::SetOption>(book, {"Check-quorum is switched off"}, switches("check-quorum", "off"));
+  command<sim::SetOption>(book,
+                          {"Election timeouts are no longer random",
+                           "Nodes that time out together can split the votes, again and again"},
+                          switches("equal-timeouts"));
+  command<sim::SetOption>(book,
+                          {"Election timeouts are random",
+                           "One node usually times out first, and wins before the others ask"},
+                          switches("equal-timeouts", "off"));
   command<sim::SetOption>(
       book,
       {"Pre-vote is switched on",
        "Before a node starts an election, it now asks the others if it could win"},
-      switches_on("pre-vote"));
+      switches("pre-vote"));
   command<sim::SetOption>(book,
                           {"Check-quorum is switched on",
                            "A leader now checks regularly whether a majority still answers it"},
-                          switches_on("check-quorum"));
+                          switches("check-quorum"));
   // A node that refuses says so in the event of the command.
   const auto refuses = [](const Said& said, const Reading& r) {
     return nullptr != r.fact([&](const Fact& fact) {

@@ -135,7 +135,8 @@ class WatchFeature final : public Feature {
     if (place == Place::kLeft && c.layout.has_faults) draw_faults_pane(c);
     if (place == Place::kStage && !one_branch) draw_comparison(c);
     if (place == Place::kStage && one_branch && c.layout.stage.h > 1) draw_stage(c);
-    if (place == Place::kLogs && one_branch && c.layout.has_logs) draw_logs(c, c.layout.logs);
+    if (place == Place::kLogs && one_branch && c.layout.has_logs)
+      draw_logs(c, logs_beside_sheet(c));
     if (place == Place::kPane && one_branch && c.layout.has_pane) draw_right_pane(c);
     if (place == Place::kPane) draw_time(c);
     if (place == Place::kPane) draw_what_if_pane(c);

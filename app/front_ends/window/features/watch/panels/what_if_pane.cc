@@ -62,7 +62,8 @@ void draw_what_if_pane(PanelContext& c) {
   if (size.w < 1) return;
   picture::lay_sheet(*c.gui.fonts, sheet, {0, 0, size.w, size.h}, kScale);
   const float right = std::max(c.layout.stage.right() - kMargin, size.w + kMargin);
-  Pane s(c.gui, "###what-if", {right - size.w, top, size.w, size.h}, {}, false, true);
+  const scene::Box box = c.state.own<WhatIfPane>().box = {right - size.w, top, size.w, size.h};
+  Pane s(c.gui, "###what-if", box, {}, false, true);
   std::string lit;
   for (const picture::ButtonFace& button : sheet.laid.buttons) {
     const Touch touch = s.touch(button.name, button.box, button.enabled);
@@ -71,6 +72,15 @@ void draw_what_if_pane(PanelContext& c) {
     if (touch.clicked) c.out.emplace_back(PressInSheet{button.name});
   }
   picture::draw_sheet(s.pen(), sheet, lit);
+}
+
+scene::Box logs_beside_sheet(PanelContext& c) {
+  constexpr float kNarrowestLogs = 560;
+  const WhatIfPane& sheet = c.state.own<WhatIfPane>();
+  scene::Box logs = c.layout.logs;
+  if (sheet.open && sheet.box.bottom() > logs.y && sheet.box.x - logs.x >= kNarrowestLogs)
+    logs.w = std::min(logs.w, sheet.box.x - logs.x);
+  return logs;
 }
 
 }  // namespace ui

@@ -9,6 +9,7 @@ namespace ui {
 
 struct WhatIfPane {
   bool open = false;
+  scene::Box box{};  // where it was last drawn
 };
 
 struct PressInSheet {
@@ -21,5 +22,7 @@ bool offers_what_if(const UiState& state);
 void draw_what_if_pane(PanelContext& c);
 // Opens New run with the cluster of `view`, in this dialect.
 void offer_new_run(UiState& state, const sim::ClusterView& view, raft::Dialect dialect);
+// Returns the box of the logs. They make room for the sheet, which would cover their stores.
+scene::Box logs_beside_sheet(PanelContext& c);
 
 }  // namespace ui
