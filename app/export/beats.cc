@@ -19,10 +19,8 @@ constexpr double kLongestWait = 1;
 constexpr double kEventPause = 0.25, kLongestEventPause = 0.7;
 // With more than this factor, a message would seem to stand.
 constexpr double kMostSlowing = 14;
-// A busy step may outlast its words, up to this many seconds.
+// The action of a busy step takes up to this many seconds.
 constexpr double kLongestAction = 6;
-// The main change is in the picture this many seconds after its sentence.
-constexpr double kPromptSeconds = 1.6;
 
 // A position at which a beat ends.
 struct BeatEnd {
@@ -169,19 +167,7 @@ Result<std::vector<Beat>> beats_of(session::Session& session, const story::Span&
   return beats;
 }
 
-std::size_t main_beat(const std::vector<Beat>& beats) {
-  std::size_t found = 0;
-  Weight greatest = Weight::kNothing;
-  for (std::size_t i = 0; i < beats.size(); ++i) {
-    const Weight change = beats[i].stir == Stir::kState ? beats[i].change : Weight::kNothing;
-    // The answer to a read matters more than its beginning.
-    if (change > greatest || (change == greatest && change == Weight::kRequest)) found = i;
-    greatest = std::max(greatest, change);
-  }
-  return found;
-}
-
-void spread_beats(std::vector<Beat>& beats, double wanted, std::size_t prompt) {
+void spread_beats(std::vector<Beat>& beats, double wanted) {
   // If a step has nothing but routine, that is what it is about.
   bool has_begun = std::none_of(beats.begin(), beats.end(), shows_action);
   Beat* event = nullptr;  // the last one, unless something has moved since
@@ -194,11 +180,7 @@ void spread_beats(std::vector<Beat>& beats, double wanted, std::size_t prompt) {
     event = &beat;
   }
   shorten_waits(beats);
-  const double whole = std::max(wanted, std::min(seconds_in(beats), kLongestAction));
-  const std::span<Beat> before(beats.data(), std::min(prompt, beats.size()));
-  const std::span<Beat> after(beats.data() + before.size(), beats.size() - before.size());
-  const double share = seconds_in(before) / std::max(seconds_in(beats), 0.001);
-  scale_beats(after, whole - scale_beats(before, std::min(share * whole, kPromptSeconds)));
+  scale_beats(beats, std::max(wanted, std::min(seconds_in(beats), kLongestAction)));
 }
 
 double fit_calm_beats(std::vector<Beat>& beats, double seconds) {

@@ -41,11 +41,8 @@ Result<std::vector<Beat>> beats_of(session::Session& session, const story::Span&
                                    Stir most = Stir::kState);
 
 // Gives the beats their seconds. The action begins at once, and is spread over the `wanted` seconds
-// as far as it still looks like motion. The beats before the number `prompt` take 1.6 seconds at
-// most.
-void spread_beats(std::vector<Beat>& beats, double wanted, std::size_t prompt);
-// Returns the number of the beat with the weightiest change, which a step's headline names.
-std::size_t main_beat(const std::vector<Beat>& beats);
+// as far as it still looks like motion.
+void spread_beats(std::vector<Beat>& beats, double wanted);
 // Keeps as many of the first beats as play calmly in that time, and gives them their seconds.
 // Returns the sum, which may be less.
 double fit_calm_beats(std::vector<Beat>& beats, double seconds);

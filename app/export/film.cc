@@ -1,6 +1,7 @@
 #include "app/export/film.h"
 
 #include <cairo.h>
+#include <algorithm>
 #include <filesystem>
 
 #include "app/export/cairo_back_end.h"
@@ -8,6 +9,7 @@
 #include "app/export/picture.h"
 #include "app/export/story_film.h"
 #include "app/export/walk.h"
+#include "app/presenting/play.h"
 #include "app/simulation/session/position_text.h"
 #include "app/support/files/new_file.h"
 #include "app/support/files/old_text.h"
@@ -107,6 +109,30 @@ std::uint64_t film_frames(const Options& options, const Range& range) {
   return moving_frames(options, range) + 1 + options.fps;
 }
 
+Result<std::vector<PacedFrame>> paced_frames(session::Session& session, const Options& options,
+                                             const Range& range,
+                                             const session::Progress& progress) {
+  RAFT_TRY(approach(session, range.from));
+  const presenting::PlayFrame frame{presenting::PlayStyle::kPaced,
+                                    1 / static_cast<double>(options.fps),
+                                    static_cast<double>(options.millis_per_second) / 1000};
+  presenting::PlayPace pace;
+  presenting::IdleSkip skip;
+  std::vector<PacedFrame> frames;
+  for (sim::Instant at = range.from.at; at < range.to.at;) {
+    frames.push_back({at});
+    frames.back().ticks_per_second =
+        presenting::play_frame(session, pace, skip, frame, [&](sim::Duration by) {
+          at = std::min(at + by, range.to.at);
+          return true;
+        });
+    RAFT_TRY(run_on(session, at, range.to, false));
+    if (frames.size() % 1024 == 0 && progress && !progress(0))
+      return Error{Code::kUnavailable, "cancelled"};
+  }
+  return frames;
+}
+
 Status write_film(session::Session& session, const Options& options, const Range& range,
                   const std::string& path, const session::Progress& progress) {
   auto fonts = FontSet::load();
@@ -114,22 +140,31 @@ Status write_film(session::Session& session, const Options& options, const Range
   if (options.follows_story()) return write_story_film(session, options, **fonts, path, progress);
   Picture picture(**fonts, options, range, session.recording());
   const int width = picture.width(), height = picture.height();
+  std::vector<PacedFrame> paced;
+  if (!options.even_speed) {
+    RAFT_TRY_ASSIGN(paced, paced_frames(session, options, range, progress));
+  }
+  const std::uint64_t all =
+      options.even_speed ? film_frames(options, range) : paced.size() + 1 + options.fps;
+  const std::uint64_t moving = all - 1 - options.fps;
 
-  RAFT_TRY_ASSIGN(Encoder encoder,
-                  Encoder::start({width, height, options.fps, options.format == Format::kGif,
-                                  film_frames(options, range)},
-                                 path));
+  RAFT_TRY_ASSIGN(
+      Encoder encoder,
+      Encoder::start({width, height, options.fps, options.format == Format::kGif, all}, path));
   Camera camera(std::move(encoder), **fonts, width, height);
   const auto look = [&] {
     const std::string place = session::position_text(session.position());
     return camera.look_at(picture.build(session), picture.scale(), place);
   };
   RAFT_TRY(approach(session, range.from));
-  const std::uint64_t moving = moving_frames(options, range), all = film_frames(options, range);
   for (std::uint64_t i = 0; i <= moving; ++i) {
-    const sim::Instant at =
+    sim::Instant at =
         i == moving ? range.to.at
                     : range.from.at + sim::Duration{i * options.millis_per_second / options.fps};
+    if (i < paced.size()) {
+      at = paced[i].at;
+      picture.set_speed(paced[i].ticks_per_second);
+    }
     if (i > 0 || moving == 0) RAFT_TRY(run_on(session, at, range.to, i == moving));
     RAFT_TRY(look());
     RAFT_TRY(camera.shoot(i));

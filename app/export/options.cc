@@ -71,6 +71,7 @@ Options short_film(const session::Session& session, Options options) {
   options.width = 800;
   options.height = 500;
   options.fps = 20;
+  options.even_speed = true;
   options.millis_per_second = std::max<std::uint64_t>(1000, (span + kSeconds - 1) / kSeconds);
   return options;
 }

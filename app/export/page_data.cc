@@ -252,8 +252,11 @@ void PageData::take_facts(session::Session& session, const std::deque<sim::Fact>
     event_why_.add(string(why));
     event_weight_.add(weighty ? 1 : 0);
   };
+  const auto is_hidden = [this](const sim::Fact& fact) {
+    return options_.hides_mistakes && (may_be_hidden_mistake(fact) || fact.disk_lied);
+  };
   for (const sim::Fact& fact : fresh) {
-    if (!is_listed(fact)) continue;
+    if (!is_listed(fact) || is_hidden(fact)) continue;
     const words::Narration words = words::narrate(fact);
     std::string why = words.reason.english();
     if (!words.rule.empty()) why += (why.empty() ? "" : " ") + ("(" + words.rule + ")");
@@ -265,7 +268,8 @@ void PageData::take_facts(session::Session& session, const std::deque<sim::Fact>
     if (tell) list("Broken: " + session::violation_text(violations[violations_]), "", true);
   }
   // The first moment has no new facts, so describe the latest earlier event.
-  const scene::Told told = explain::narration(moments_ > 0 ? fresh : session.facts());
+  const scene::Told told =
+      explain::narration(moments_ > 0 ? fresh : session.facts(), nullptr, is_hidden);
   if (told.what.empty()) return;
   told_.add(moments_);
   told_.add(string(told.what.english()));

@@ -31,6 +31,12 @@ std::pair<int, int> pixels_of(const Options& options) {
   return {1600, 1000};
 }
 
+bool may_hide_mistake(const session::Session& session, std::uint64_t event) {
+  const auto fact = std::partition_point(session.facts().begin(), session.facts().end(),
+                                         [event](const auto& one) { return one.event < event; });
+  return fact != session.facts().end() && fact->event == event && may_be_hidden_mistake(*fact);
+}
+
 }  // namespace
 
 const scene::Theme& theme_of(const Options& options) {
@@ -174,9 +180,11 @@ void Picture::draw_for_class(session::Session& session) {
   // In a film, counts come and go, and the caption must not make way for them.
   picture::Content uncounted = free_play_.content();
   uncounted.counts.clear();
+  picture::Words said = free_play_.words();
+  if (hides_mistakes_ && may_hide_mistake(session, free_play_.event())) said.headline.clear();
   picture::draw({list_, theme_}, picture::slide_frame(page_),
-                {free_play_.content(), free_play_.needs(), free_play_.words(),
-                 picture::usual_bands(), &glide_, true, film_ ? &uncounted : nullptr});
+                {free_play_.content(), free_play_.needs(), said, picture::usual_bands(), &glide_,
+                 true, film_ ? &uncounted : nullptr});
 }
 
 std::string Picture::class_description() const {
@@ -225,7 +233,7 @@ void Picture::draw_caption(session::Session& session, const scene::Box& box,
   list_.text(box.right() - kMargin, foot, clock, when);
   const float end = box.right() - kMargin - list_.width(clock, when) - 20;
   const scene::Told told = presenting::caption_of(session);
-  if (told.what.empty()) return;
+  if (told.what.empty() || (hides_mistakes_ && may_hide_mistake(session, told.event))) return;
   const float x = list_.text_within(kMargin, foot, told.what.text(), end - kMargin,
                                     {.size = 15, .color = theme_.ink, .weight = 600});
   if (!told.why.empty() && end - x > 80)

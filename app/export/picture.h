@@ -17,6 +17,11 @@ const scene::Theme& theme_of(const Options& options);
 // Returns the headline of a picture or page, such as "term 2 · leader n3 · commit 7".
 std::string summary_of(const sim::ClusterView& view);
 
+// The command `mistake` makes no fact. A hidden block may also give a disk a fault, and that does.
+inline bool may_be_hidden_mistake(const sim::Fact& fact) {
+  return fact.kind == sim::FactKind::kCommand;
+}
+
 // Returns the author's last note at or before `at`, or an empty text if there is none.
 std::string_view note_at(const std::vector<session::Mark>& notes, const sim::Position& at);
 // Wraps the text into lines of width `room`.
@@ -36,6 +41,8 @@ class Picture {
   // Draws the session's current moment. A film calls this in time order. The result is valid until
   // the next call.
   const scene::DisplayList& build(session::Session& session);
+  // For a film whose time slows down.
+  void set_speed(double ticks_per_second) { ticks_per_second_ = ticks_per_second; }
 
   // From now on the class picture is this close-up of the current moment; see Options::close_up.
   // Errors: kInvalidArgument, with what the moment has instead.

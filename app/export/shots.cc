@@ -43,12 +43,13 @@ std::string cue_time(std::uint64_t frame, std::uint64_t fps) {
          digits(millis / 1000 % 60, 2) + "." + digits(millis % 1000, 3);
 }
 
-// The picture comes to rest in this time, and a viewer then looks at it for at least the other.
-constexpr double kSettleSeconds = 0.6, kLookSeconds = 1;
+// The picture comes to rest in this time.
+constexpr double kSettleSeconds = 0.6;
 constexpr double kLongestTitle = 3, kActionSeconds = 3;
 
 // A viewer of a film sees the picture while it moves, and needs less time for it afterwards.
 double reading_seconds(const story::Scene& scene) {
+  constexpr double kLookSeconds = 1;
   const double seconds = static_cast<double>(story::reading_millis(scene)) / 1000;
   return std::max(2.0, seconds - kLookSeconds);
 }
@@ -65,10 +66,7 @@ class ShotPlanner {
     add({}, std::min(kLongestTitle, reading_seconds({.title = outline_.title})), 0);
     for (std::size_t page = 1; page < slides_.pages(); ++page) {
       RAFT_TRY_ASSIGN(std::vector<Beat> calm, calm_beats_after(page));
-      // The result is in the picture sooner if something else can move afterwards.
-      const double reading = reading_seconds(outline_.scenes[page - 1]);
-      const double rest = std::min(fit_calm_beats(calm, reading), reading - kActionSeconds);
-      RAFT_TRY(add_page(page, reading - std::max(rest, kLookSeconds)));
+      RAFT_TRY(add_page(page));
       go_on(shots_.back(), std::move(calm));
     }
     return std::move(shots_);
@@ -93,17 +91,10 @@ class ShotPlanner {
         most);
   }
 
-  Result<std::vector<sim::Position>> way_to(std::size_t page, const story::Span& span,
-                                            double seconds) {
+  Result<std::vector<sim::Position>> way_to(std::size_t page, const story::Span& span) {
     if (options_.even_speed) return even_way(span, options_);
-    const story::Scene& scene = outline_.scenes[page - 1];
     RAFT_TRY_ASSIGN(std::vector<Beat> beats, beats_on(page, span, Stir::kState));
-    if (scene.kind == story::SceneKind::kStep) {
-      // The words of a close-up speak of what opens when the run has arrived.
-      spread_beats(beats, seconds, slides_.has_exhibit(page) ? beats.size() : main_beat(beats));
-    } else {
-      spread_beats(beats, kActionSeconds, 0);
-    }
+    spread_beats(beats, kActionSeconds);
     return way_through(beats, fps() * 1000 / static_cast<double>(options_.millis_per_second));
   }
 
@@ -123,16 +114,11 @@ class ShotPlanner {
            (checks.empty() ? 0 : reading_seconds({.title = checks}));
   }
 
-  // A step's action should take these seconds.
-  Status add_page(std::size_t page, double seconds) {
+  Status add_page(std::size_t page) {
     const story::Scene& scene = outline_.scenes[page - 1];
     const story::Span span{shots_.back().position_in(shots_.back().end()), scene.at};
-    RAFT_TRY_ASSIGN(std::vector<sim::Position> way, way_to(page, span, seconds));
+    RAFT_TRY_ASSIGN(std::vector<sim::Position> way, way_to(page, span));
     const double reading = reading_seconds(scene) + close_up_seconds(page);
-    if (scene.kind == story::SceneKind::kStep) {
-      add({page, false, span, std::move(way)}, reading, kLookSeconds);
-      return ok();
-    }
     if (!way.empty()) add({page, true, span, std::move(way)}, 0, kSettleSeconds);
     add({page, false, {span.to, span.to}}, reading, 0);
     return ok();

@@ -16,7 +16,7 @@ class Slides;
 // The run moves in a shot's first frames, and arrives at the page's moment, where its span ends.
 struct Shot {
   std::size_t page = 0;  // as in Slides
-  // The run is on its way to a question or an answer, which must not be shown yet.
+  // The run is on its way to the page's words, which must not be shown yet.
   bool leads_in = false;
   story::Span span{};
   std::vector<sim::Position> way{};  // for each frame in which the run has not arrived

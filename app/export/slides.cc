@@ -9,6 +9,7 @@
 #include "app/pictures/class_picture/exhibit.h"
 #include "app/pictures/class_picture/text_block.h"
 #include "app/pictures/scene/parts.h"
+#include "app/presenting/for_class/wall_words.h"
 #include "app/presenting/what_if.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
@@ -169,7 +170,7 @@ void add_routine(const picture::Content& free_play, picture::Content& content) {
 
 // Returns what is shown while the run is on its way to a question or an answer.
 story::Scene lead_in_to(story::Scene scene) {
-  if (scene.kind == SceneKind::kQuestion) {
+  if (scene.kind != SceneKind::kAnswer) {
     scene.title = words::tr("Watch what happens…");
     scene.options.clear();
   }
@@ -288,9 +289,8 @@ void Slides::draw_for_class(const scene::Pen& pen, session::Session& session, st
   }
   if (page == 0) return draw_class_title(pen, frame, *outline_, shows_goal_, progress);
   const std::size_t press = page - 1;
-  picture::Words shown =
-      motion.leads_in ? presenting::words_of(lead_in_to(outline_->scenes[press]), outline_->names)
-                      : deck_->words(press);
+  picture::Words shown = deck_->words(press);
+  if (motion.leads_in) presenting::hold_back_words(*deck_, press, shown);
   shown.progress = progress;
   // The reader of a handout needs the question's premise, too.
   if (const story::Scene* asked = twin_in_handout(page, SceneKind::kQuestion)) {

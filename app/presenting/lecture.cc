@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/presenting/branches.h"
+#include "app/presenting/for_class/wall_words.h"
 #include "app/presenting/live/fresh_start.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/support/words/tr.h"
@@ -372,15 +373,7 @@ Sight Lecture::show(const Pacing& pacing) {
   }
   sight.content = sight.deck->scene().on_the_way(sight.press, *venue_->session(), stage_);
   sight.fleeting = true;
-  // A question or a claim is about the picture at the end of its run-up.
-  sight.words.to_come = scene->kind != SceneKind::kAnswer;
-  if (sight.words.to_come) return sight;
-  // The run gives the answer first.
-  const Press& before = script_.presses[place_.press - 1];
-  const bool asked_before =
-      before.kind() == SceneKind::kQuestion && before.in_outline()->question == scene->question;
-  sight.words.text = asked_before ? before.sight.words.text : decltype(sight.words.text){};
-  for (picture::Option& option : sight.words.options) option.right = false;
+  hold_back_words(*sight.deck, sight.press, sight.words);
   return sight;
 }
 

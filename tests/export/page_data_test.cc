@@ -67,16 +67,18 @@ TEST(PageData, HeartbeatsDrawNoLogs) {
   EXPECT_EQ(pictures_in("100"), pictures_in("10"));
 }
 
-TEST(PageData, AHiddenMistakeHasNoBadge) {
-  const auto has_badge = [](bool hides_mistakes) {
-    session::Session run = story::run_of("mistake vote-not-stored on\ntick 2\n");
+TEST(PageData, AHiddenMistakeHasNoBadgeAndIsNoEvent) {
+  for (const bool hides : {false, true}) {
+    session::Session run =
+        story::run_of("mistake vote-not-stored on\ndisk n2 lie\ncampaign n1\ntick 2\n");
     Options options;
-    options.hides_mistakes = hides_mistakes;
-    return page_data(run, options, *find_range(run, {}, {}), CountingMeasure(), {})
-        ->contains("Rule off");
-  };
-  EXPECT_TRUE(has_badge(false));
-  EXPECT_FALSE(has_badge(true));
+    options.hides_mistakes = hides;
+    const std::string page =
+        *page_data(run, options, *find_range(run, {}, {}), CountingMeasure(), {});
+    EXPECT_EQ(page.contains("Rule off"), !hides);
+    EXPECT_EQ(page.contains("lies"), !hides);
+    EXPECT_FALSE(page.contains("vote-not-stored"));
+  }
 }
 
 }  // namespace

@@ -11,10 +11,13 @@
 #include <string>
 #include <vector>
 
+#include "app/export/film.h"
 #include "app/export/picture.h"
 #include "app/export/slide_source.h"
+#include "app/export/walk.h"
 #include "app/teaching/lesson/outline/played.h"
 #include "tests/class_picture/flaws.h"
+#include "tests/story/runs.h"
 
 namespace exporter {
 namespace {
@@ -112,16 +115,78 @@ class LessonFilm : public ::testing::Test {
   const scene::DisplayList empty{flaws::real_fonts()};
 };
 
-TEST_F(LessonFilm, AStepMovesWhileItsWordsAreShown) {
+TEST_F(LessonFilm, AStepsWordsComeAfterItsRunUp) {
   for (const View view : {View::kClass, View::kRingAndLogs}) {
     options.view = view;
     std::set<std::uint64_t> instants;
     for (const Seen& frame : frames()) {
       if (frame.shot.page != 1) continue;
-      EXPECT_TRUE(frame.says("An election") && frame.says("asks the others"));
-      instants.insert(frame.at.at.millis);
+      EXPECT_EQ(frame.says("An election"), !frame.shot.leads_in);
+      EXPECT_EQ(frame.says("asks the others"), !frame.shot.leads_in);
+      if (frame.shot.leads_in) {
+        instants.insert(frame.at.at.millis);
+      } else {
+        EXPECT_FALSE(story::is_before(frame.at, options.story->scenes[0].at));
+      }
     }
     EXPECT_GT(instants.size(), 10U) << view_name(view);
+  }
+}
+
+TEST(RunFilm, SlowsDownUntilARefusalIsRead) {
+  session::Session run = story::run_of(
+      "network perfect\ncampaign n1\nuntil converged\ncrash n5\nput x 1\ntick 5\ncut n1 n5\n"
+      "restart n5\ncampaign n5\nmend n1 n5\ntick 3\n");
+  Options options;
+  options.format = Format::kMp4;
+  options.view = View::kClass;
+  options.fps = 10;
+  const Range range = *find_range(run, options, {});
+  const std::vector<PacedFrame> frames = *paced_frames(run, options, range, {});
+  Picture picture(flaws::real_fonts(), options, range, run.recording());
+  ASSERT_TRUE(approach(run, range.from));
+  std::size_t read = 0;
+  for (const PacedFrame& frame : frames) {
+    ASSERT_TRUE(run_on(run, frame.at, range.to, false));
+    picture.set_speed(frame.ticks_per_second);
+    read += text_in(picture.build(run)).contains("refuse n5 their votes") ? 1U : 0U;
+  }
+  EXPECT_GE(read, 28U);
+}
+
+TEST(HiddenMistake, IsInNoPictureAndNoCloseUp) {
+  for (const bool hides : {false, true}) {
+    session::Session run = story::run_of("mistake vote-not-stored on\ntick 1\ndisk n2 lie\n");
+    for (const View view : {View::kRing, View::kClass}) {
+      Options options;
+      options.format = Format::kPng;
+      options.view = view;
+      options.hides_mistakes = hides;
+      Picture picture(flaws::real_fonts(), options, {}, run.recording());
+      const std::string text = text_in(picture.build(run));
+      EXPECT_EQ(text.contains("Rule off"), !hides) << text;
+      EXPECT_EQ(text.contains("lies"), !hides) << text;
+      if (view != View::kClass) continue;
+      ASSERT_TRUE(picture.open_close_up(run, "n1"));
+      EXPECT_EQ(text_in(picture.build(run)).contains("Rule off"), !hides);
+      EXPECT_EQ(picture.class_description().contains("Rule off"), !hides);
+    }
+  }
+}
+
+TEST_F(LessonFilm, AHiddenMistakeIsNotInASlidesDescription) {
+  for (const bool hides : {false, true}) {
+    open(std::string("---\ntitle: T\ngoal: G\nminutes: 1\n---\n## One\n```raft") +
+         (hides ? " hidden" : "") +
+         "\nmistake vote-not-stored on\ntick 1\n```\nOne.\n## Two\n```raft\ntick 1\n```\nTwo.\n");
+    for (const View view : {View::kClass, View::kRing}) {
+      options.view = view;
+      SlideSource source(options);
+      ASSERT_TRUE(source.add_story(played->session));
+      scene::DisplayList list = empty;
+      const std::string described = testing::PrintToString(source.draw(1, list)->description);
+      EXPECT_EQ(described.contains("Rule off"), !hides) << view_name(view) << described;
+    }
   }
 }
 
@@ -188,16 +253,6 @@ TEST_F(LessonFilm, AnEvenSpeedIsInTicksASecond) {
   EXPECT_GT(steps, 10U);
 }
 
-TEST_F(LessonFilm, ALongTextSlowsMessagesDownButNotQuietTime) {
-  const auto moving = [this](const std::string& commands, std::size_t letters) {
-    open("---\ntitle: T\ngoal: G\nminutes: 1\n---\n## One\n```raft\n" + commands + "\n```\n" +
-         std::string(letters, 'a'));
-    return shots_of(played->session, options)->at(1).way.size();
-  };
-  EXPECT_GT(moving("campaign n1\ntick 3", 400), moving("campaign n1\ntick 3", 4) + 20);
-  EXPECT_EQ(moving("tick 3\ncrash n1", 400), moving("tick 3\ncrash n1", 4));
-}
-
 // The steps of a run with idle time, each with a text of two lines.
 std::string lesson_of_steps(const std::vector<std::string>& steps,
                             const std::string& focus = "panel logs") {
@@ -238,26 +293,30 @@ TEST_F(LessonFilm, ACloseUpStaysUntilItsChecksAreRead) {
   EXPECT_GE(seconds_with("```focus\nlink n1->n2, show message\n```\n"), plain + 8);
 }
 
-TEST_F(LessonFilm, TheActionShowsAsItsSentenceAppears) {
+TEST_F(LessonFilm, TheResultShowsAsItsSentenceAppears) {
   open(lesson_of_steps(idle_steps()));
   for (const View view : {View::kClass, View::kRingAndLogs}) {
     options.view = view;
-    const std::vector<Shot> shots = *shots_of(played->session, options);
-    const auto after = [&](std::size_t page, std::uint64_t tenths) {
-      EXPECT_TRUE(go_to_frame(played->session, shots[page], shots[page].first + tenths));
+    std::vector<Shot> shots = *shots_of(played->session, options);
+    std::erase_if(shots, [this](const Shot& shot) {
+      EXPECT_TRUE(!shot.leads_in || shot.frames <= 7 * options.fps);
+      return shot.leads_in;
+    });
+    const auto with_words = [&](std::size_t page) {
+      EXPECT_TRUE(go_to_frame(played->session, shots[page], shots[page].first));
       return played->session.view();
     };
-    EXPECT_EQ(after(1, 2).nodes[0].role, sim::RoleName::kCandidate);
-    EXPECT_EQ(after(1, 18).nodes[0].role, sim::RoleName::kLeader);
-    EXPECT_EQ(after(2, 18).nodes[0].commit.value, 2U);
-    EXPECT_EQ(after(3, 18).nodes[0].state, sim::NodeState::kDown);
-    EXPECT_NE(after(4, 18).leader, raft::kNoNode);
+    EXPECT_EQ(with_words(1).nodes[0].role, sim::RoleName::kLeader);
+    EXPECT_EQ(with_words(2).nodes[0].commit.value, 2U);
+    EXPECT_EQ(with_words(3).nodes[0].state, sim::NodeState::kDown);
+    EXPECT_NE(with_words(4).leader, raft::kNoNode);
   }
 }
 
 TEST_F(LessonFilm, NoNodeChangesWhileTimeGoesOnUnderASentence) {
   open(lesson_of_steps(idle_steps(), "panel ring"));
-  const std::vector<Shot> shots = *shots_of(played->session, options);
+  std::vector<Shot> shots = *shots_of(played->session, options);
+  std::erase_if(shots, [](const Shot& shot) { return shot.leads_in; });
   const auto state_in = [this](const Shot& shot, std::uint64_t frame) {
     EXPECT_TRUE(go_to_frame(played->session, shot, frame));
     std::vector<std::uint64_t> state;
@@ -281,6 +340,7 @@ TEST_F(LessonFilm, ACaptionKeepsItsLinesWhileACountComes) {
                        "log 3, show count"));
   std::map<std::size_t, std::vector<scene::Box>> lines_of_page;
   for (const Seen& frame : frames()) {
+    if (frame.shot.leads_in) continue;
     std::vector<scene::Box> lines;
     for (const scene::Shape& shape : frame.list.shapes()) {
       if (shape.kind == scene::ShapeKind::kText && frame.list.text_of(shape).starts_with("qq"))

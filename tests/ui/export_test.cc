@@ -10,6 +10,7 @@
 
 #include "app/front_ends/window/common/action_names.h"
 #include "app/front_ends/window/features/sharing/export_state.h"
+#include "app/front_ends/window/features/sharing/exporting.h"
 #include "app/front_ends/window/widgets/widgets.h"
 #include "app/support/files/whole_file.h"
 #include "tests/ui/harness.h"
@@ -56,6 +57,25 @@ TEST_F(ExportDialog, OneKeyWritesAShortFilmBesideAnOlderOne) {
   EXPECT_EQ(h.state().own<ExportState>().written, path("moments-2.gif")) << h.state().dialog.error;
   EXPECT_TRUE(files::read_file(path("moments-2.gif"), 3'000'000)->starts_with("GIF"));
   EXPECT_EQ(*files::read_file(path("moments-1.gif"), 100), "older");
+}
+
+TEST_F(ExportDialog, SharesNoMistakeThatALessonStillHides) {
+  for (const bool hides : {false, true}) {
+    Harness h(started());
+    std::ofstream(path("a.md")) << "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## One\n```raft"
+                                << (hides ? " hidden" : "")
+                                << "\ntick\nmistake vote-not-stored on\n```\n## Two\nThe end.\n";
+    ASSERT_TRUE(h.app().open_file(path("a.md")));
+    h.frame(3);
+    h.app().perform(action::kExport);
+    h.frame(3);
+    auto& exporting = h.app().part<Exporting>();
+    exporting.choose(exporter::Format::kSvg, false);
+    const std::string file = path(hides ? "hidden.svg" : "shown.svg");
+    h.state().own<ExportState>().path = file;
+    ASSERT_TRUE(exporting.begin() && wait(h));
+    EXPECT_EQ(files::read_file(file, 3'000'000)->contains("Rule off"), !hides);
+  }
 }
 
 TEST_F(ExportDialog, WritesAPageInTwoClicks) {

@@ -364,10 +364,10 @@ constexpr std::array kExportOptions = {
     OptionSpec{"--theme", "T",
                "dark (default; light for --pdf, --slides and --view class), light or projector"},
     OptionSpec{"--fps", "N", "pictures per second in a film (default 25)"},
-    OptionSpec{"--speed", "X", "ticks per second in a film or page (default 1 for a run)"},
+    OptionSpec{"--speed", "X", "an even speed for a film or page, in ticks per second"},
     OptionSpec{"--lang", "L", "for a lecture: the language of shipped lessons, en or zh"},
     OptionSpec{"--pace", "X",
-               "let a lesson's film or page move X times as fast as it usually does"},
+               "let a film or a lesson's page move X times as fast as it usually does"},
 };
 
 constexpr std::array kCommands = {

@@ -1,5 +1,6 @@
 #include "app/presenting/for_class/wall_words.h"
 
+#include "app/presenting/for_class/deck.h"
 #include "app/presenting/headliner.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/teaching/lesson/node_names.h"
@@ -32,6 +33,17 @@ picture::Words words_for_class(const explain::Headline& headline,
   }
   if (!text.empty()) out.text = {{{lesson::with_names(text, names)}}};
   return out;
+}
+
+void hold_back_words(const Deck& deck, std::size_t press, picture::Words& words) {
+  const std::vector<story::Scene>& scenes = deck.outline().scenes;
+  words.to_come = scenes[press].kind != story::SceneKind::kAnswer;
+  if (words.to_come) return;
+  words.text.clear();
+  if (press > 0 && scenes[press - 1].kind == story::SceneKind::kQuestion &&
+      scenes[press - 1].question == scenes[press].question)
+    words.text = deck.words(press - 1).text;
+  for (picture::Option& option : words.options) option.right = false;
 }
 
 }  // namespace presenting

@@ -1,6 +1,7 @@
 // Fits a headline into the class picture.
 #pragma once
 
+#include <cstddef>
 #include <string>
 #include <vector>
 
@@ -10,6 +11,8 @@
 
 namespace presenting {
 
+class Deck;
+
 inline picture::Clock clock_of(const sim::ClusterView& view, bool runs) {
   return {view.position.at.millis / 1000, runs};
 }
@@ -18,5 +21,9 @@ inline picture::Clock clock_of(const sim::ClusterView& view, bool runs) {
 picture::Words words_for_class(const explain::Headline& headline,
                                const std::vector<std::string>& names,
                                const picture::Content& content);
+
+// Changes the words of a press for its run-up. A question or a claim is about the picture at the
+// end of the run-up, and the run gives an answer before the words do.
+void hold_back_words(const Deck& deck, std::size_t press, picture::Words& words);
 
 }  // namespace presenting

@@ -237,12 +237,10 @@ void add_options(PanelContext& c, Column& box) {
                                : piece::none()});
   if (chosen.family == Format::kMp4) {
     const std::uint64_t seconds = c.part<Exporting>().film_seconds();
-    const char* usual =
-        c.part<Exporting>().follows_story() ? tr_later("Usual speed") : tr_later("A tick a second");
     box.flow(
         {number_choice<std::uint64_t>(
              "export.speed", state.millis_per_second,
-             {{tr_later("Slow"), 500}, {usual, 1000}, {tr_later("Fast"), 3000}}),
+             {{tr_later("Slow"), 500}, {tr_later("Usual speed"), 1000}, {tr_later("Fast"), 3000}}),
          seconds == 0 ? piece::none()
                       : piece::label(tr("The film lasts {1} seconds.", seconds), box.type().small)},
         Gap::kSmall);
