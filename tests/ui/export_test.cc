@@ -66,11 +66,15 @@ TEST_F(ExportDialog, SharesNoMistakeThatALessonStillHides) {
                                 << (hides ? " hidden" : "")
                                 << "\ntick\nmistake vote-not-stored on\n```\n## Two\nThe end.\n";
     ASSERT_TRUE(h.app().open_file(path("a.md")));
+    ASSERT_TRUE(h.frames_until(600, [&] { return !h.view().node({1})->mistakes.empty(); }));
     h.frame(3);
     h.app().perform(action::kExport);
     h.frame(3);
     auto& exporting = h.app().part<Exporting>();
+    EXPECT_EQ(exporting.story() == nullptr, hides) << "a draft tells each command";
     exporting.choose(exporter::Format::kSvg, false);
+    // Only the class picture has its words as text in an SVG.
+    exporting.view() = exporter::View::kClass;
     const std::string file = path(hides ? "hidden.svg" : "shown.svg");
     h.state().own<ExportState>().path = file;
     ASSERT_TRUE(exporting.begin() && wait(h));

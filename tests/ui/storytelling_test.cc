@@ -185,12 +185,14 @@ TEST_F(StoryMode, ThePreviewPlaysTheClassPictureWithTheWordsOfItsStep) {
     });
   };
   ASSERT_TRUE(h.app().part<Exporting>().plays());
-  // The write shows with its sentence, and the picture then moves.
-  EXPECT_TRUE(previews(title) && previews("x=2"));
+  // The picture moves first, and the sentence then shows with the write.
+  EXPECT_FALSE(previews(title));
   const scene::DisplayList first = h.app().part<Exporting>().preview(*h.app().gui().fonts);
   h.app().part<Exporting>().follow(2);
   EXPECT_FALSE(h.app().part<Exporting>().preview(*h.app().gui().fonts).looks_as(first));
   EXPECT_EQ(h.state().own<ExportState>().page, 3U);
+  for (int seconds = 2; seconds < 7 && !previews(title); ++seconds)
+    h.app().part<Exporting>().follow(1);
   EXPECT_TRUE(previews(title) && previews("x=2"));
   h.app().part<Exporting>().follow(1000);
   EXPECT_FALSE(h.app().part<Exporting>().plays());

@@ -110,7 +110,9 @@ void Exporting::open_dialog(std::unique_ptr<story::Document> proof, std::string 
   if (state_.shown.has(Show::kStory)) file.replace_filename(storytelling_.file_name());
   begin_dialog(os::text_of(file));
   draft_ = std::move(proof);
-  if (draft_ == nullptr && !state_.shown.has(Show::kStory)) {
+  if (state.hides_mistakes) {
+    why_no_draft_ = tr("A story of this run would tell a mistake that is still hidden.");
+  } else if (draft_ == nullptr && !state_.shown.has(Show::kStory)) {
     auto drafted = draft_of(session_, name_of_run(state_));
     why_no_draft_ = drafted ? "" : drafted.error().message;
     if (drafted) draft_ = *std::move(drafted);
