@@ -79,8 +79,7 @@ void Server::take_options(const Options& options) {
   election_tick_ = options.raft.election_tick;
   mistakes_ = options.raft.mistakes;
   sender_.set_mistakes(mistakes_);
-  // A follower gets no heartbeats during a transfer, so its chunks must come in time.
-  if (figure_2()) sender_.resend_within(election_tick_ / 3);
+  if (figure_2()) sender_.follow_figure_2(election_tick_);
 }
 
 void Server::reconfigure(const Options& options) {

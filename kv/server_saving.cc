@@ -15,10 +15,11 @@ void Server::note_unsaved(const ApplyWrite& write) {
   for (const auto& [client, session] : write.sessions) unsaved_->clients.insert(client);
 }
 
-// A leader that is about to send its snapshot keeps it. Else a busy one might never send any.
+// A leader keeps its log while a follower catches up. Else a busy one would send that follower one
+// snapshot after another.
 bool Server::snapshot_is_due() const {
   return compact_goal_ >= store_->first_index() && compact_goal_ <= applied_ &&
-         unwritten_install_ == nullptr && !sender_.is_about_to_send();
+         unwritten_install_ == nullptr && !sender_.serves_follower();
 }
 
 // Writes what has changed since the last snapshot, and drops the applied entries, in one

@@ -18,6 +18,11 @@ constexpr std::uint64_t kRetryTicks = 10;
 
 }  // namespace
 
+void SnapshotSender::follow_figure_2(std::uint64_t election_tick) {
+  resend_ticks_ = std::clamp<std::uint64_t>(election_tick / 3, 1, kResendTicks);
+  steady_state_ = raft::ProgressState::kProbe;
+}
+
 // ---------------------------------------------------------------- making
 
 void SnapshotSender::make(Store& store, const SnapshotLimits& limits, const Freeze& freeze) {
@@ -307,8 +312,7 @@ void SnapshotSender::tick(Store& store, const raft::NodeStatus& leader,
     }
     if (const auto found = behind_.find(id); found != behind_.end()) {
       if (progress.match > found->second.match) found->second = {progress.match, now_};
-      const bool caught_up =
-          progress.state == raft::ProgressState::kReplicate && progress.match >= wanted;
+      const bool caught_up = progress.state == steady_state_ && progress.match >= wanted;
       if (caught_up || now_ - found->second.tick > patience) behind_.erase(found);
     }
   }
@@ -368,6 +372,12 @@ std::optional<raft::Index> SnapshotSender::needed_from() const {
   for (const auto& [to, transfer] : transfers_) bound(transfer.snapshot->index);
   for (const auto& [to, behind] : behind_) bound(behind.match);
   return least;
+}
+
+bool SnapshotSender::serves_follower() const {
+  const auto is_heard = [this](const auto& one) { return now_ - one.second.heard <= kRetryTicks; };
+  return maker_ || (made_ && !made_->sent) || !behind_.empty() ||
+         std::any_of(transfers_.begin(), transfers_.end(), is_heard);
 }
 
 std::vector<TransferStatus> SnapshotSender::transfers() const {

@@ -3,7 +3,6 @@
 // rest is read from a frozen view of the disk (StateView in kv/store.h).
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -44,10 +43,8 @@ struct TransferStatus {
 class SnapshotSender {
  public:
   void set_mistakes(const raft::MistakeSet& mistakes) { mistakes_ = mistakes; }
-  // Sends an unanswered chunk again after at most so many ticks, and at least one.
-  void resend_within(std::uint64_t ticks) {
-    resend_ticks_ = std::clamp<std::uint64_t>(ticks, 1, kResendTicks);
-  }
+  // In figure 2 a follower gets no heartbeats during a transfer, and no pipelined appends after it.
+  void follow_figure_2(std::uint64_t election_tick);
   // make() starts a snapshot of the view that `freeze` returns. It does nothing while one is being
   // made, or shortly after a failure.
   using Freeze = std::function<Result<std::unique_ptr<StateView>>()>;
@@ -73,8 +70,9 @@ class SnapshotSender {
   std::optional<raft::Index> needed_from() const;
   std::vector<TransferStatus> transfers() const;
   bool making() const { return maker_.has_value(); }
-  // True from make() until the core has sent that snapshot, or has not asked for it in time.
-  bool is_about_to_send() const { return maker_ || (made_ && !made_->sent); }
+  // Like needed_from(), but true only while the snapshot is about to be sent, or a follower is
+  // heard to take it or the entries after it.
+  bool serves_follower() const;
   bool idle() const {
     const bool retries = now_ < next_try_ && !wrong(Mistake::kFailedSnapshotStopsClock);
     return !maker_ && !made_ && transfers_.empty() && behind_.empty() && !retries;
@@ -161,6 +159,7 @@ class SnapshotSender {
   std::uint64_t next_try_ = 0;  // tick before which nothing is made
   std::uint64_t next_number_ = 1;
   std::uint64_t resend_ticks_ = kResendTicks;
+  raft::ProgressState steady_state_ = raft::ProgressState::kReplicate;  // of a follower
   raft::MistakeSet mistakes_;
   bool paces_ = false;        // there is a rate, so only send_paced() sends chunks
   std::uint64_t budget_ = 0;  // bytes that the rate still allows

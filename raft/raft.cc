@@ -192,6 +192,7 @@ void Raft::tick_as_leader() {
       give_up_transfer(Reason::kTransferTimeout);
     }
   }
+  if (figure_2()) ask_for_snapshot_again();
   if (asks(Rule::kHeartbeatDue, heartbeat_elapsed_ >= config_.heartbeat_tick, heartbeat_elapsed_)) {
     heartbeat_elapsed_ = 0;
     if (figure_2()) return repeat_appends();

@@ -226,6 +226,7 @@ class Raft {
   }
   void broadcast_append();
   void repeat_appends();
+  void ask_for_snapshot_again();
   void owe_append(NodeId to, Progress& peer, bool even_if_empty);
   // True if send_append() has something to send, including a snapshot that is not ready yet.
   bool append_sendable(const Progress& peer, bool even_if_empty) const;

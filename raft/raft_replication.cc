@@ -28,6 +28,13 @@ void Raft::repeat_appends() {
   broadcast_append();
 }
 
+// A follower hears nothing while its snapshot is read, so that must not wait for a heartbeat.
+void Raft::ask_for_snapshot_again() {
+  for (auto& [id, peer] : progress_) {
+    if (id != config_.id && peer.next < log_.first_index()) owe_append(id, peer, true);
+  }
+}
+
 // Marks that the follower should get an append. The next Ready sends it, so all proposals until
 // then share one message.
 void Raft::owe_append(NodeId to, Progress& peer, bool even_if_empty) {

@@ -418,7 +418,7 @@ class CliTest(CliCase):
         self.check(2, "is not a recording", "replay", self.write("t", "some words\n"))
         self.check(2, "is not a recording", "replay", PROGRAM)
         self.check(2, "made by a newer Raftarium", "replay",
-                   self.write("v", good[:8] + b"\x04" + good[9:]))
+                   self.write("v", good[:8] + b"\x05" + good[9:]))
         self.check(2, "No such file", "replay", self.path("no"))
         self.check(2, "is a folder, but raftarium replay takes a recording", "replay", self.folder.name)
         cut = self.write("cut", good[:-100])

@@ -86,6 +86,15 @@ class DiskTest(CliCase):
             os.remove(os.path.join(folder, name))
         self.assertEqual(self.state("replay", again, "--verify"), later)
 
+    def test_boot_in_figure_2_commits_the_stored_entries_again(self):
+        scenario = self.write("paper.scenario", "nodes 3\ndialect figure-2\nuntil leader any\nput x 1\ntick 9\n")
+        folder = self.path("paper")
+        self.assertEqual(self.run_cli("run", scenario, "--disk=files", folder).exit, 0)
+        still = self.state("disk", "boot", folder, "--ticks", "0")
+        self.assertEqual({node["commit"] for node in still["nodes"]}, {0})
+        later = self.state("disk", "boot", folder)
+        self.assertEqual([node["kv"] for node in later["nodes"]], [{"x": "1"}] * 3)
+
     def test_boot_that_finds_a_violation_or_no_progress(self):
         _, folder = self.extract()
         # The same index and term, committed and applied with another value, every checksum right.

@@ -97,8 +97,8 @@ TEST(OwnRecording, HasTheSameVersionAsEveryOtherRecording) {
   const auto version = [](const session::RunOutcome& outcome) {
     return static_cast<int>(session::encode_recording(outcome.session->recording()).at(8));
   };
-  EXPECT_EQ(version(session::run_scenario_text("tick 1\n", "test", {})), 3);
-  EXPECT_EQ(version(run("nodes 1\ntick 1\n", python_core())), 3);
+  EXPECT_EQ(version(session::run_scenario_text("tick 1\n", "test", {})), 4);
+  EXPECT_EQ(version(run("nodes 1\ntick 1\n", python_core())), 4);
 }
 
 // Two bytes of a file may be a call, and take a hundred times as many.

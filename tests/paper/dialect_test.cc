@@ -111,6 +111,20 @@ TEST(Figure2, AFollowerWithTheSnapshotsLastEntryCompactsItself) {
          "deliver snapshot-chunk n1->n3\ntick 2\nexpect commit n3 = 1 and first n3 = 2\n");
 }
 
+TEST(Figure2, AFollowerCatchesUpWithABusyLeaderThatCompactsOften) {
+  played(
+      "nodes 3\ndialect figure-2\nset log-gc-count 10\nset snapshot-chunk 16\ncampaign n1\ntick 3\n"
+      "clients 3 think=1..2\ncrash n3\ntick 60\nrestart n3\ntick 400\nexpect snapshots n1->n3 < 6 "
+      "and applied n3 > 100\n");
+}
+
+TEST(Figure2, ASnapshotDoesNotWaitForTheNextHeartbeat) {
+  played(
+      kLed +
+      "set heartbeat-tick 7\ntick 2\ncut n1->n3\nput x 1\nuntil commit n1 = 1\nheal\ncompact n1\n"
+      "until first n3 = 2 within 10\nexpect term n3 = 1\n");
+}
+
 TEST(Figure2, AWipedFollowerGetsItsEntriesAgain) {
   session::RunOutcome outcome =
       session::run_scenario_text(kLed +

@@ -89,6 +89,7 @@ class Shown {
     before = truth_of(run.view());
     EXPECT_TRUE(run.seek(session::AtEvent{event}));
     now = truth_of(run.view());
+    names_states = !run.view().config.is_figure_2();
     presenting::Stage stage;
     stage.show(run);
     list.keep_parts(parts);
@@ -156,6 +157,7 @@ class Shown {
   }
 
   std::map<raft::NodeId, Truth> before, now;
+  bool names_states = true;  // figure 2 has no probe and no replicate
   scene::Box box;
   scene::Parts parts;
   scene::DisplayList list{flaws::real_fonts()};
@@ -265,9 +267,10 @@ int check_marks(const Shown& shown, const TableRow& row, raft::NodeId leader) {
   const auto index = [&both](raft::Index a, raft::Index b) {
     return both(std::to_string(a.value), std::to_string(b.value));
   };
-  EXPECT_THAT(text, testing::ContainsRegex(both(state_word(was->state), state_word(now->state)) +
-                                           "match " + index(was->match, now->match) + "next " +
-                                           index(was->next, now->next) + "$"));
+  const std::string state =
+      shown.names_states ? both(state_word(was->state), state_word(now->state)) : "^";
+  EXPECT_THAT(text, testing::ContainsRegex(state + "match " + index(was->match, now->match) +
+                                           "next " + index(was->next, now->next) + "$"));
   EXPECT_TRUE(!match || is_at_entry(shown, row, *match, now->match.value)) << text;
   EXPECT_TRUE(!next || is_at_entry(shown, row, *next, now->next.value)) << text;
   return (match ? 1 : 0) + (next ? 1 : 0);

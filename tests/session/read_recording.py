@@ -67,7 +67,7 @@ def records(data):
     if data[:8] != MAGIC:
         raise Damaged("not a recording")
     version, = struct.unpack_from("<I", data, 8)
-    if version not in (1, 2, 3):
+    if version not in (1, 2, 3, 4):
         raise Damaged(f"format version {version}")
     at = 12
     while at < len(data):

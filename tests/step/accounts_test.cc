@@ -104,6 +104,17 @@ TEST(Rules, TheirCodeShowsNoMistakeThatIsOff) {
   EXPECT_EQ(called[0].function, "Raft::holds_lease");
 }
 
+TEST(Rules, TheirCodeFoldsTheOtherDialect) {
+  for (const auto& [dialect, own, other] :
+       {std::tuple(raft::Dialect::kEtcd, "broadcast_heartbeat(", "repeat_appends("),
+        std::tuple(raft::Dialect::kFigure2, "repeat_appends(", "broadcast_heartbeat(")}) {
+    const std::string code = unfolded_code(
+        CheckedRule{.info = &info_of(raft::Rule::kHeartbeatDue), .answer = true, .dialect = dialect}
+            .source());
+    EXPECT_TRUE(code.contains(own) && !code.contains(other)) << code;
+  }
+}
+
 TEST(Rules, TheirCodeShowsTheMistakesThatAreOnAndTheBugsOfAnOldModel) {
   const auto shows = [](const raft::MistakeSet& mistakes, const char* name) {
     return unfolded_code(code_of(raft::Rule::kNoCommitInTerm, mistakes)).find(name) !=

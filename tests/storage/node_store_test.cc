@@ -486,10 +486,10 @@ TEST(NodeStoreOpen, ForeignFilesAreRefused) {
 TEST(NodeStoreOpen, ANewerSchemaAsksForANewerProgram) {
   SimDisk disk;
   created(disk);
-  tamper(disk, "PRAGMA user_version=4");
+  tamper(disk, "PRAGMA user_version=5");
   const Error error = open_error(disk);
   EXPECT_EQ(error.code, Code::kVersion);
-  EXPECT_NE(error.message.find("schema version 4"), std::string::npos) << error.message;
+  EXPECT_NE(error.message.find("schema version 5"), std::string::npos) << error.message;
   EXPECT_NE(error.message.find("newer Raftarium"), std::string::npos) << error.message;
 }
 

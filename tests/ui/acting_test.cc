@@ -297,6 +297,28 @@ TEST(WhatIfInWatch, HasTheSameSheetAndReset) {
   EXPECT_EQ(h.session().cluster().digest(), digest);
 }
 
+TEST(WhatIfInWatch, OffersANewRunOfThePapersRaftWhichDimsWhatItLacks) {
+  Harness h(started(1, 3), 1280, 720);
+  ASSERT_TRUE(h.click("what-if") && h.click("what-if.figure-2"));
+  h.frame(3);
+  ASSERT_TRUE(h.click("dialog.yes"));
+  h.frame(3);
+  ASSERT_TRUE(h.view().config.is_figure_2());
+  EXPECT_EQ(h.view().nodes.size(), 3U);
+  EXPECT_TRUE(h.draws("Raft as in figure 2"));
+  h.app().commands().run({"until leader any"});
+  h.frame(3);
+  if (!h.has("what-if.reset")) ASSERT_TRUE(h.click("what-if"));
+  for (const char* name : {"what-if.pre-vote", "what-if.check-quorum", "what-if.add-node"})
+    EXPECT_TRUE(h.has(name) && !h.enabled(name)) << name;
+  EXPECT_TRUE(h.enabled("what-if.vote-not-stored"));
+  h.app().perform(action::kNewRun);
+  h.frame(3);
+  ASSERT_TRUE(h.click("dialog.dialect:Raft as in etcd") && h.click("dialog.yes"));
+  h.frame(3);
+  EXPECT_FALSE(h.view().config.is_figure_2());
+}
+
 INSTANTIATE_TEST_SUITE_P(EachScreen, ActingOn,
                          testing::Values(Seat::kDemo, Seat::kWall, Seat::kNotes));
 

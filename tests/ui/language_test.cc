@@ -30,7 +30,7 @@ std::set<std::string> words_of_any_language() {
       "Del",     "Space",     "Home",      "End",     "Page",  "Up",  "Down",   "Left",
       "Right",   "MiB",       "KiB",       "SQLite",  "main",  "fig", "figure", "thesis",
       "raftrec", "jsonl",     "scenario",  "perfect", "lan",   "wan", "lossy",  "adversarial",
-      "branch",  "lie",       "misdirect", "rot",     "etcd"};
+      "branch",  "lie",       "misdirect", "rot",     "etcd",    "TinyKV"};
   const auto add = [&](std::string_view text) {
     std::string word;
     for (const char c : text) {

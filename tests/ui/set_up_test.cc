@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "app/checking/drawn/reader.h"
+#include "app/checking/drawn/saved.h"
 #include "app/checking/drawn/starts.h"
 #include "app/front_ends/window/features/draw_logs/setting_up.h"
 #include "app/front_ends/window/features/lessons/actions.h"
@@ -59,6 +60,16 @@ TEST(SetUp, ClicksDrawFigure8cAndShowHowEntry2IsLost) {
     h.key(key::kEscape);
     EXPECT_TRUE(h.has("proof:lose:2:2"));
   }
+}
+
+TEST(SetUp, TheDrawnLogsStartInTheChosenDialect) {
+  Harness h(started(), 1440, 900);
+  click_all(h, {"mode:Draw logs", "start:7"});
+  h.app().perform(action::kOptions);
+  click_all(h, {"option.dialect:figure-2"});
+  EXPECT_FALSE(h.has("option.pre-vote"));
+  const auto config = drawn::config_with(h.app().part<SettingUp>().draft().options());
+  EXPECT_TRUE(config && config->is_figure_2());
 }
 
 TEST(SetUp, KeysAndDragsEditAndUndoTakesThemBack) {

@@ -54,6 +54,8 @@ Result<Saved> read_saved(std::string_view text, std::string_view file,
       return Error{set.error().code, std::string(file) + ": " + set.error().message};
     saved.options[key] = value;
   }
+  if (const auto fits = config_with(saved.options); !fits)
+    return Error{fits.error().code, std::string(file) + ": " + fits.error().message};
   return saved;
 }
 

@@ -1,4 +1,6 @@
 // raftarium disk: extracts a node's database from a recording, checks one, or boots several.
+#include <utility>
+
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
@@ -22,8 +24,19 @@ constexpr std::uint64_t kMostBootTicks = 1'000'000;
 bool run_until_converged(session::Session& session, std::uint64_t ticks) {
   const auto converged = scenario::parse_predicate("converged");
   const sim::Instant end = session.position().at + sim::ticks(ticks);
+  raft::Term read_in;
   while (!session.holds(*converged)) {
     const sim::Cluster& cluster = session.cluster();
+    // Without a no-op, only a client's entry commits the stored ones. A read changes no key.
+    const sim::NodeView* leader = cluster.nodes_view().node(cluster.nodes_view().leader);
+    if (cluster.config().is_figure_2() && leader != nullptr &&
+        std::exchange(read_in, leader->term) != leader->term) {
+      sim::Request read;
+      read.operation = sim::Operation::kGet;
+      read.key = "x";
+      read.via = leader->id;
+      (void)session.act(read);
+    }
     if (!cluster.has_next() || cluster.next_instant() >= end) {
       session.run_until(end);
       return false;

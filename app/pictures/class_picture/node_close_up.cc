@@ -105,7 +105,11 @@ class InsidePainter {
     draw_panel(at_.memory, memory_.lost ? c_.plate : c_.paper,
                {memory_.lost ? c_.danger : c_.second_ink, 3, 9, 9});
     draw_panel(at_.disk, c_.paper, {inside_.disk.faulty ? c_.danger : c_.ink, 3});
-    draw_panel(at_.machine, c_.paper, {c_.ink, 3});
+    if (inside_.machine.is_in_memory) {
+      draw_panel(at_.machine, c_.paper, {c_.second_ink, 3, 9, 9});
+    } else {
+      draw_panel(at_.machine, c_.paper, {c_.ink, 3});
+    }
     draw_disk();
     draw_memory();
     draw_machine();

@@ -70,6 +70,7 @@ struct StateMachine {
   std::uint64_t waiting = 0;       // the first entry that is committed, but not applied
   bool said_to_be_on_disk = false;
   SkippedRepeat skipped{};
+  bool is_in_memory = false;  // as in the paper
   bool operator==(const StateMachine&) const = default;
 };
 

@@ -238,7 +238,9 @@ class InsideReader {
 
   void read_machine() {
     picture::StateMachine& out = out_.machine;
-    out.said_to_be_on_disk = from_.database != nullptr && !explain::hides_crash(node_);
+    out.is_in_memory = node_.options.is_figure_2();
+    out.said_to_be_on_disk =
+        !out.is_in_memory && from_.database != nullptr && !explain::hides_crash(node_);
     out.store = {{"?", false}};
     const bool of_disk = out_.memory.lost;
     if (of_disk && (!disk_ || !reads_file())) return;

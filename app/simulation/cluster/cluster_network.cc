@@ -263,6 +263,8 @@ void Cluster::State::hand_over(InFlight&& message) {
   } else if (message.chunk) {
     slot.server->receive(*message.chunk);
   } else if (message.chunk_reply) {
+    // In figure 2, a follower that takes a snapshot gets no heartbeats to answer.
+    if (config.is_figure_2()) slot.last_answers[message.from.node.value] = now;
     slot.server->receive(*message.chunk_reply);
   } else {
     receive(slot, message);

@@ -32,7 +32,7 @@ void reword(std::vector<RuleInfo>& all) {
   compacted.differs = tr_later("Figure 2 has no compacted entries. They are committed, so they always match.");
 
   row(raft::Rule::kSnapshotNotMade, tr_later("Does the snapshot still have to be read? Then send nothing now."));
-  row(kv::Rule::kMakesSnapshot, tr_later("Read the stored snapshot, and send it with the next heartbeat.")).yes.deed =
+  row(kv::Rule::kMakesSnapshot, tr_later("Read the stored snapshot, and send it then.")).yes.deed =
     DOES(phrase("reads its snapshot of the entries up to {1}, to send it", now_of(d, ValueKind::kSnapshot)));
 
   row(kv::Rule::kStarts, tr_later("Read term, vote, log and snapshot from the disk.")).yes.principle =

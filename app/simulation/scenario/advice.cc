@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "app/simulation/cluster/dialect.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/other_words.h"
 #include "app/simulation/scenario/parser.h"
@@ -21,6 +22,7 @@ namespace {
 constexpr const char* kExampleLines[] = {"seed 42",
                                          "nodes 3",
                                          "rules 7",
+                                         "dialect figure-2",
                                          "disk-images databases",
                                          "boot n1 log=1,1",
                                          "set pre-vote on",
@@ -85,9 +87,13 @@ std::uint64_t message_under_way(const sim::ClusterView* view) {
 // True if the line's nodes and messages exist, and the command applies to them.
 bool names_what_is_there(const std::string& line, const sim::ClusterView& view) {
   const std::string verb = line.substr(0, line.find(' '));
+  raft::NodeId named;
   for (std::size_t at = 1; at < line.size(); ++at) {
     const auto id = to_node(line.substr(at, 2));
     if (!id || line[at - 1] == '+' || line[at - 1] == '~') continue;
+    // No link leads from a node to itself.
+    if (is_listed(verb, "cut mend hold release link") && std::exchange(named, *id) == *id)
+      return false;
     if (view.node(*id) == nullptr || !applies_to(verb, *view.node(*id))) return false;
     if (verb == "sync" && view.node(*id)->durable >= view.node(*id)->last) return false;
   }
@@ -109,6 +115,8 @@ bool is_worth_offering(const std::string& line, const sim::ClusterView* view) {
   const auto* const set = std::get_if<sim::SetOption>(std::get_if<sim::Command>(&statement->what));
   if (set != nullptr && !can_set(*set, view)) return false;
   if (view == nullptr) return true;
+  const auto* const command = std::get_if<sim::Command>(&statement->what);
+  if (command != nullptr && !sim::check_dialect(view->config, *command)) return false;
   if (const auto* compact =
           std::get_if<sim::Compact>(std::get_if<sim::Command>(&statement->what))) {
     const sim::NodeView* const leader = view->node(view->leader);
@@ -120,6 +128,8 @@ bool is_worth_offering(const std::string& line, const sim::ClusterView* view) {
     return evaluate(until->predicate, *view);
   if (const auto* expect = std::get_if<Expect>(&statement->what))
     return evaluate(expect->predicate, *view);
+  const auto* const never = std::get_if<Never>(&statement->what);
+  if (never != nullptr && evaluate(never->predicate, *view)) return false;
   return names_what_is_there(line, *view);
 }
 

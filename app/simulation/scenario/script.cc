@@ -198,7 +198,9 @@ class ScriptParser {
     const Status status = sim::set_option(config, set.node, set.key, set.value, last_node);
     if (status) return ok();
     const Phrase why = words::sentence_of(status.error());
-    return refuse(place, errors_ ? why : with_offer(why, print(sim::Command(set)), nullptr));
+    // A dialect's refusal says what to do already.
+    const bool offers = !errors_ && sim::check_dialect(config, sim::Command(set));
+    return refuse(place, offers ? with_offer(why, print(sim::Command(set)), nullptr) : why);
   }
 
   std::string file_;

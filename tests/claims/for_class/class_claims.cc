@@ -256,7 +256,7 @@ void add_words(Book<M>& book) {
         [&](const auto& one) { return one.at.events < m.now && one.line.starts_with(line); });
   });
   // Each item of the grey badge needs an earlier command.
-  book.states_nothing({"{1}, {2}", "with {1}", "without {1}"});
+  book.states_nothing({"{1}, {2}", "{1} · {2}", "with {1}", "without {1}"});
   book.claim("Changed: {1}", [](const Said& s, M& m) {
     const std::map<std::string, std::string> commands = {
         {"slow network", "link .*delay="},

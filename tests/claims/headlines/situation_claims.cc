@@ -641,6 +641,7 @@ void add_situation_claims(Book<H>& book) {
                        "a leader takes no writes until its transfer ends or times out",
                        "with check-quorum, a leader without a majority steps down",
                        "heartbeats prevent an election: heal, or turn on check-quorum",
+                       "heartbeats prevent an election, and only healing helps",
                        "a pre-vote changes no term",
                        "before a read, a leader makes sure that it is up to date",
                        "deliver the held messages, or release them",

@@ -134,6 +134,26 @@ std::vector<std::string> buttons_of_rows(const sim::ClusterView& view) {
   return names;
 }
 
+// The buttons that change the run. The dialect's button starts another one.
+std::vector<std::string> switches_of(const sim::ClusterView& view) {
+  std::vector<std::string> names = buttons_of_rows(view);
+  std::erase(names, presenting::kDialectButton);
+  return names;
+}
+
+TEST_F(WhatIfSheet, TheDialectStartsAHealthyRunOfTheOtherRaft) {
+  open_playlist("lecture");
+  const bool was_figure_2 = run().view().config.is_figure_2();
+  for (const bool is_figure_2 : {!was_figure_2, was_figure_2}) {
+    ASSERT_TRUE(flip("figure-2"));
+    EXPECT_EQ(run().view().config.is_figure_2(), is_figure_2);
+    EXPECT_EQ(switched_on().contains("what-if.figure-2"), is_figure_2);
+    ASSERT_NE(run().view().leader, raft::kNoNode);
+    EXPECT_EQ(run().view().commit.value, is_figure_2 ? 0U : 1U);
+    EXPECT_EQ(flip("add-node"), !is_figure_2);
+  }
+}
+
 TEST_F(WhatIfSheet, AnyOrderGivesARunOrAPlainRefusalAndResetRestoresTheRun) {
   std::set<std::string> worked;
   for (std::uint64_t seed = 0; seed < seeds_wanted(45); ++seed) {
@@ -146,7 +166,7 @@ TEST_F(WhatIfSheet, AnyOrderGivesARunOrAPlainRefusalAndResetRestoresTheRun) {
     open_run(recording, session::AtTick{{rng.below(51000)}});
     const sim::Digest digest = run().cluster().digest();
     const sim::Position start = run().position(), tip = run().tip();
-    const std::vector<std::string> buttons = buttons_of_rows(run().view());
+    const std::vector<std::string> buttons = switches_of(run().view());
     for (int i = 0; i < 20; ++i) {
       const std::string& button = buttons[rng.below(buttons.size())];
       const sim::Digest before = run().cluster().digest();
@@ -176,20 +196,24 @@ TEST_F(WhatIfSheet, AnyOrderGivesARunOrAPlainRefusalAndResetRestoresTheRun) {
     EXPECT_TRUE(run().position() == start && run().tip() == tip);
     transcript.clear();
   }
-  EXPECT_EQ(worked.size(), buttons_of_rows(run().view()).size());
+  EXPECT_EQ(worked.size(), switches_of(run().view()).size());
 }
 
 TEST_F(WhatIfSheet, ResetRestoresEverySlideOfALecture) {
   open_playlist("lecture");
   raft::Rng rng(1, 0);
   do {
-    const presenting::Sight slide = sight;
+    presenting::Sight slide = sight;
+    const std::uint64_t runs = venue.runs();
     const sim::Digest digest = run().cluster().digest();
     const std::vector<std::string> buttons = buttons_of_rows(run().view());
     for (int i = 0; i < 3; ++i) press(buttons[rng.below(buttons.size())]);
     run().tick(sim::ticks(1));
     ASSERT_TRUE(flip("reset"));
     EXPECT_EQ(run().cluster().digest(), digest);
+    // After a run of the other dialect, the scene is read again. Its deck is then another object.
+    EXPECT_TRUE(sight.needs() == slide.needs());
+    if (venue.runs() != runs) slide.deck = sight.deck;
     ASSERT_TRUE(sight == slide) << slide.words.headline;
   } while (turn());
 }

@@ -253,7 +253,7 @@ void add_append_close_ups(StoryBook& book) {
     return said.node(1) == m.to && m.arrives_as("snapshot-chunk");
   });
   book.states_nothing(
-      {"In place of entries, the leader sends its store, and names the last entry that it "
+      {"In place of entries, the leader sends a snapshot, and names the last entry that it "
        "includes."});
   claim_of_message(book, "How {1} learns of the change",
                    [](const Said& said, Opened m) { return said.node(1) == m.to; });

@@ -44,6 +44,7 @@ void add_repair_claims(StoryBook& book) {
       {"where two logs conflict, the leader's entries win",
        "A leader keeps trying until each follower has its log.",
        "The snapshot replaces the old log and store. Only later entries are sent one by one.",
+       "A node stores a snapshot, and drops the entries that it covers.",
        "The entry “compact” lets each node drop these older entries. Its store holds their "
        "result."});
 }
@@ -74,7 +75,8 @@ void add_catch_up_claims(StoryBook& book) {
                });
              });
   book.claim(
-      "{1} needs entries that the leader has compacted. So the leader sends a copy of its store "
+      "{1} needs entries that the leader has compacted. So the leader sends a snapshot of its "
+      "store "
       "instead.",
       [](const Said& said, Reading& r) {
         return nullptr != r.run->last(0, r.now(), [&](const Fact& fact) {
@@ -162,14 +164,13 @@ void add_member_claims(StoryBook& book) {
                         return !r.run->node(id, r.from.events).members.outgoing.empty();
                       });
              });
-  book.claim("By now, that store includes all entries up to {1}.",
-             [](const Said& said, Reading& r) {
-               const Fact* send = r.fact([](const Fact& fact) {
-                 return fact.kind == FactKind::kSend && fact.message_type == "snapshot-chunk";
-               });
-               return send != nullptr && r.node(send->node).applied >= said.number(1) &&
-                      r.node(send->node).first <= said.number(1) + 1;
-             });
+  book.claim("That snapshot includes all entries up to {1}.", [](const Said& said, Reading& r) {
+    const Fact* send = r.fact([](const Fact& fact) {
+      return fact.kind == FactKind::kSend && fact.message_type == "snapshot-chunk";
+    });
+    return send != nullptr && r.node(send->node).applied >= said.number(1) &&
+           r.node(send->node).first <= said.number(1) + 1;
+  });
   book.claim("The leader has committed this change as an entry of the log.",
              [](const Said&, Reading& r) { return !new_members(r).voters.empty(); });
   for (const char* key : {"A majority is now {1} of {2} voters.",

@@ -355,7 +355,8 @@ void ChainBook::add_absences() {
   states_nothing(
       {"no fault has kept such a message from its receiver",
        "no request so far would give the key that value", "{1}'s disk has not finished its write",
-       "no leader has proposed such a compaction", "no leader has appended such an entry"});
+       "no leader has proposed such a compaction", "nothing has made {1} take such a snapshot",
+       "no leader has appended such an entry"});
   states_nothing(
       {"{1}; also, {2}",
        "a timeout cancels nothing: a write without an answer may still take effect (§8)",

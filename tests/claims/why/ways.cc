@@ -75,6 +75,7 @@ void add_deeds(WhyBook& book) {
   deed("promote {1} to a voter", "change +", "");
   deed("transfer the leadership to {1}", "transfer ", "");
   deed("start an election at {1}", "campaign ", "");
+  deed("write a value at {1}", "put new new via ", "");
   book.claim("release the messages from {1} to {2}", [](const Said& s, Reading& r) {
     return does(r, "release " + s.text(1) + "->" + s.text(2));
   });

@@ -80,7 +80,9 @@ void ask_if_the_winner_has(Asker& asker, raft::NodeId winner, raft::Index index,
                            const sim::RequestView& write) {
   const std::string name = node_name(winner);
   const std::string leads = "leader " + name + " and last " + name;
-  const std::string entry = std::to_string(index.value);
+  // In etcd, the winner's no-op follows the entry.
+  const bool has_no_op = !asker.passage().before.view.config.is_figure_2();
+  const std::string entry = std::to_string(index.value - (has_no_op ? 0 : 1));
   std::vector<Choice> choices = {
       {phrase("Yes, whoever wins"),
        phrase("A majority has stored it, and none of them votes for a log that lacks it."),

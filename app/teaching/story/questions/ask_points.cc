@@ -244,7 +244,8 @@ class PointAsker {
 
   void what_a_read_needs() {
     const sim::NodeView* leader = passage_.before.view.node(point_.winner);
-    if (leader == nullptr) return;
+    // Figure 2 has no other way to read.
+    if (leader == nullptr || leader->options.is_figure_2()) return;
     const std::string same =
         "last " + node_name(leader->id) + " = " + std::to_string(leader->last.value);
     add(Topic::kClient, phrase("Does the read get an entry in the log?"),

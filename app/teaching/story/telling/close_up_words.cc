@@ -236,7 +236,7 @@ StepWords arrival_close_up(const MessageArrival& arrival) {
   }
   if (arrival.end.message_type != "snapshot-chunk") return {};
   return {phrase("How the snapshot reaches {1}", arrival.to()),
-          phrase("In place of entries, the leader sends its store, and names the last entry that "
+          phrase("In place of entries, the leader sends a snapshot, and names the last entry that "
                  "it includes.")};
 }
 

@@ -85,7 +85,8 @@ Phrase walk_back_words(const Passage& passage, const sim::Fact& repair) {
 
 Phrase compacted_words(raft::NodeId node) {
   return phrase(
-      "{1} needs entries that the leader has compacted. So the leader sends a copy of its store "
+      "{1} needs entries that the leader has compacted. So the leader sends a snapshot of its "
+      "store "
       "instead.",
       node);
 }
@@ -94,7 +95,7 @@ Phrase compacted_words(raft::NodeId node) {
 Phrase extent_words(const Passage& passage, const sim::Fact& send) {
   for (const sim::MessageView& one : passage.played.session.view().messages) {
     if (one.id == send.message && one.snapshot != nullptr)
-      return phrase("By now, that store includes all entries up to {1}.", one.snapshot->index);
+      return phrase("That snapshot includes all entries up to {1}.", one.snapshot->index);
   }
   return {};
 }

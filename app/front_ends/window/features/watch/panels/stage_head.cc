@@ -119,7 +119,7 @@ void draw_what_if_label(PanelContext& c, Surface& s, LabelPlaces& places, const 
   if (words.empty()) return;
   const bool opens = offers_what_if(c.state) && c.run.session() != nullptr;
   const scene::Style style{.size = 13, .color = color, .weight = 500};
-  const float room = c.layout.tabbed || places.right < 800 ? 100 : 280;
+  const float room = c.layout.tabbed || places.right < 800 ? 125 : 280;
   const std::string shown = scene::shortened(s.list().measure(), words, room, style);
   const scene::Box box = places.take(s.list().width(shown, style) + 24);
   const Touch touch = s.touch(name, box, true, opens);
