@@ -202,8 +202,8 @@ std::string text_of_stage(const Deck& deck, std::size_t number) {
 
 void add_presses(const std::string& path, const lesson::Scene& scene, std::vector<Press>& all) {
   story::Played played = *story::play(lesson::load_lesson(path).parsed.lesson.value());
-  const auto outline = std::make_shared<story::Outline>(
-      story::outline_for_class(played, std::max<std::size_t>(scene.step, 1) - 1, scene.omitted));
+  const auto outline = std::make_shared<story::Outline>(story::outline_for_class(
+      played, std::max<std::size_t>(scene.step, 1) - 1, scene.omitted, scene.unasked));
   const Deck deck = *Deck::of(outline, played.session);
   std::size_t earlier_commands = 0;
   for (std::size_t number = 0; number < deck.size(); ++number) {
@@ -216,8 +216,15 @@ void add_presses(const std::string& path, const lesson::Scene& scene, std::vecto
       });
     };
     const flaws::Drawn slide = draw(flaws::slide_frames().front());
+    // A question that is not asked has its right option on a line above the sentence.
+    picture::Words sentence = words;
+    if (std::ranges::contains(scene.unasked, outline->scenes[number].step + 1) &&
+        words.text.size() == 2) {
+      sentence.text.erase(sentence.text.begin());
+      sentence.options.emplace_back();
+    }
     Press press{words, slide.text(), outline->scenes[number].kind == story::SceneKind::kAnswer,
-                flaws_of_sentence(words) + flaws_of_options(slide, words)};
+                flaws_of_sentence(sentence) + flaws_of_options(slide, words)};
     ASSERT_TRUE(played.session.seek(session::AtPosition{deck.scene().cue(number).at}));
     for (const picture::Frame& frame : flaws::slide_frames()) {
       const flaws::Drawn picture = draw(frame);
@@ -346,22 +353,31 @@ TEST_P(PlaylistPresses, AreShortAndFlawlessAndTeachEachWordFirst) {
   EXPECT_LE(std::count_if(presses.begin(), presses.end(),
                           [](const Press& press) { return !press.is_optional; }),
             60);
-  for (const Press& press : presses)
-    EXPECT_FALSE(has_word(press.shown, "snapshot|quorum|快照")) << press.shown;
+  EXPECT_EQ(std::count_if(presses.begin(), presses.end(),
+                          [](const Press& press) {
+                            return !press.is_answer && !press.words.options.empty();
+                          }),
+            8);
+  // The paper's Raft needs no disclaimer. Only the slide on real systems speaks of another.
+  for (const Press& press : presses) {
+    EXPECT_FALSE(has_word(press.shown, "quorum|implementation|本实现")) << press.shown;
+    EXPECT_EQ(has_word(press.shown, "etcd|no-op|空条目"), &press == &presses[presses.size() - 2])
+        << press.shown;
+  }
 }
 
 INSTANTIATE_TEST_SUITE_P(
     BuiltIn, PlaylistPresses,
     testing::Values(
-        Course{"lecture",
-               false,
-               {"node", "leader", "majorit", "log", "term", "follower", "timer", "candidate",
-                "heartbeat", "entr", "index", "append", "commit", "appl", "store\\b", "tick",
-                "partition", "previous"}},
-        Course{"lecture",
-               true,
-               {"节点", "领导者", "多数派", "日志", "任期", "跟随者", "定时器", "候选者", "心跳",
-                "条目", "索引", "append", "提交", "应用", "存储", "节拍", "分区", "前一条"}},
+        Course{"lecture", false, {"node",     "log",       "majorit",   "leader",    "term",
+                                  "follower", "timer",     "candidate", "heartbeat", "split",
+                                  "entr",     "index",     "append",    "commit",    "appl",
+                                  "store\\b", "partition", "nextIndex", "previous",  "snapshot",
+                                  "no-op"}},
+        Course{"lecture", true, {"节点",   "日志",   "多数派", "领导者", "任期", "跟随者",
+                                 "定时器", "候选者", "心跳",   "瓜分",   "条目", "索引",
+                                 "append", "提交",   "应用",   "存储",   "分区", "nextIndex",
+                                 "前一条", "快照",   "空条目"}},
         Course{"fault-tolerance",
                false,
                {"sync", "stale", "linearizab", "ReadIndex", "session", "pre-vote"}},
@@ -377,8 +393,8 @@ INSTANTIATE_TEST_SUITE_P(
 
 TEST(BuiltInLectures, GiveThePapersRuleBeforeOursWhereTheyDiffer) {
   for (const auto& [name, subjects] :
-       {std::pair<std::string, std::vector<std::string>>{"lecture", {"commitIndex", "heartbeat"}},
-        {"running", {"newest list in its log", "n3 loses", "changes lists", "from entry 7"}},
+       {std::pair<std::string, std::vector<std::string>>{
+            "running", {"newest list in its log", "n3 loses", "changes lists", "from entry 7"}},
         {"fault-tolerance", {"older term"}}}) {
     std::string compared;
     for (const Press& press : presses_of(name, false)) {

@@ -5,8 +5,10 @@
 #include "app/support/files/scratch_folder.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/contents.h"
 #include "app/teaching/lesson/lesson.h"
 #include "app/teaching/lesson/library.h"
+#include "tests/source_tree.h"
 
 namespace lesson {
 namespace {
@@ -144,6 +146,31 @@ TEST_F(PlaylistElsewhere, NamesAFileThatCannotBeShown) {
             3U);
   write("s.md", "---\ntitle: T\ngoal: G\nminutes: 1\n---\n\n## One\n\n![x](gone.png)\n");
   EXPECT_NE(load("1 s.md")->warnings.at(0).find("gone.png"), std::string::npos);
+}
+
+// A teacher's copy of a shipped lecture names our lessons, their steps and our pictures.
+TEST(Playlist, LecturesFromBeforeFigure2StillOpen) {
+  for (const std::string name : kPlaylists) {
+    const auto list =
+        load_playlist(in_source_tree("tests/stored/before-figure-2/" + name + ".playlist"));
+    ASSERT_TRUE(list) << list.error().message;
+    EXPECT_EQ(list->warnings, std::vector<std::string>{}) << name;
+    EXPECT_GE(list->scenes.size(), 7U) << name;
+  }
+}
+
+TEST(Course, HasTheLessonOnEtcdAfterFigure8AndFigure2Before) {
+  for (const bool chinese : {false, true}) {
+    const std::vector<std::string> paths = *lessons_in(lessons_folder(), chinese);
+    EXPECT_EQ(number_of(paths.at(11)), 48U);
+    for (std::size_t i = 0; i < paths.size(); ++i) {
+      EXPECT_EQ(next_beside(paths[i]), i + 1 < paths.size() ? paths[i + 1] : "");
+      const std::uint64_t number = number_of(paths[i]).value();
+      EXPECT_EQ(load_lesson(paths[i]).parsed.lesson->config.is_figure_2(),
+                number <= 10 || number == 26 || number == 29)
+          << paths[i];
+    }
+  }
 }
 
 TEST(Notes, AreTheLecturersAndNoPartOfTheLesson) {

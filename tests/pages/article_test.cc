@@ -169,7 +169,7 @@ TEST(Article, LookInsideHoldsTheTaskAndTheRuleThatDecides) {
   EXPECT_NE(stretch_of(inside, "<summary>", "</summary>").find("rule"), std::string::npos);
   const std::string rule = stretch_of(inside, "class=\"decides\"", "</li>");
   EXPECT_NE(rule.find("last entry of this term?"), std::string::npos) << rule;
-  EXPECT_NE(rule.find("Entry 2 has term 1. The current term is 3."), std::string::npos) << rule;
+  EXPECT_NE(rule.find("Entry 2 has term 2. The current term is 4."), std::string::npos) << rule;
 }
 
 // Returns the heads of the tables beside a question with this condition.

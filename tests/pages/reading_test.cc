@@ -133,13 +133,13 @@ TEST(FrontDoor, EachServerShowsItsValueAndEachClientWhatItHears) {
   }
 }
 
-TEST(FrontDoor, TheReadAtTheCrashedServerGetsNoAnswer) {
+TEST(FrontDoor, TheReadAtTheCrashedServerWaitsUntilItIsBack) {
   Reader reader = front_door();
   reader.room.calm = true;
   reader.act("do 1");
-  EXPECT_EQ(reader.drawn("no answer"), 1U);
-  reader.act("section 5");
-  EXPECT_EQ(reader.view().requests[1].outcome, sim::Outcome::kUnknown);
+  EXPECT_EQ(reader.drawn("client waits"), 1U);
+  reader.act("section 2");
+  EXPECT_EQ(reader.view().requests[1].outcome, sim::Outcome::kOk);
 }
 
 TEST(FrontDoor, NoWordAppearsBeforeItIsTaught) {

@@ -5,11 +5,16 @@
 #include <gtest/gtest.h>
 
 #include <fstream>
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
 
+#include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/library.h"
+#include "app/teaching/progress/hand_in.h"
+#include "app/teaching/progress/report.h"
+#include "app/teaching/progress/text.h"
 #include "tests/source_tree.h"
 
 namespace progress {
@@ -117,6 +122,56 @@ TEST(Question, ReleasedStepsKeepTheirNumbersAndQuestions) {
   for (std::string line; std::getline(released, line); ++count)
     EXPECT_TRUE(today.contains(line)) << line;
   EXPECT_GT(count, 300U);
+}
+
+// Returns the stored answers that today's lessons do not have, or judge in another way.
+std::vector<std::string> lost_answers(const std::map<std::string, LessonLearnt>& stored) {
+  std::vector<std::string> lost;
+  std::size_t count = 0;
+  for (const auto& [name, learnt] : stored) {
+    for (const std::string folder : {"lessons/", "lessons/zh/"}) {
+      const lesson::Lesson now =
+          lesson::load_lesson(in_source_tree(folder + name + ".md")).parsed.lesson.value();
+      EXPECT_EQ(now.steps.size(), learnt.steps) << name;
+      std::map<std::string, Question> left = learnt.questions;
+      for (const QuestionPlace& one : questions_of(now)) {
+        const auto found = left.find(one.marks);
+        if (found == left.end() || found->second.step != one.step) continue;
+        const Answer& answer = found->second.answers.back();
+        if (stored_choice(*one.predict, answer.choice)->marked == answer.right) left.erase(found);
+      }
+      for (const auto& [id, question] : left)
+        lost.push_back(folder + name + " " + std::to_string(question.step));
+    }
+    count += learnt.questions.size();
+  }
+  EXPECT_EQ(count, 35U);
+  return lost;
+}
+
+// One question has a new meaning, because a new leader no longer appends a no-op.
+TEST(Question, AnswersFromBeforeFigure2StillCount) {
+  const auto text_of = [](const std::string& name) {
+    return *files::read_file(in_source_tree("tests/stored/before-figure-2/" + name), 65536);
+  };
+  const std::vector<std::string> asked_anew = {"lessons/04-leader-dies 3",
+                                               "lessons/zh/04-leader-dies 3"};
+  const Read kept = read_learnt(text_of("learning.jsonl"));
+  EXPECT_EQ(kept.damaged, 0U);
+  EXPECT_EQ(lost_answers(kept.learnt.lessons), asked_anew);
+  const HandedIn handed_in = *read_handed_in(text_of("hand-in.json"));
+  EXPECT_EQ(lost_answers(handed_in.lessons), asked_anew);
+  std::size_t reported = 0;
+  for (const LessonReport& lesson : report_on({handed_in})) reported += lesson.questions.size();
+  EXPECT_EQ(reported, 35U);
+}
+
+TEST(Question, OnlyAShippedOneKeepsAnOldId) {
+  lesson::Lesson read =
+      lesson::load_lesson(in_source_tree("lessons/03-one-write.md")).parsed.lesson.value();
+  EXPECT_EQ(questions_of(read).front().marks, "0e6dfdc8911065d6");
+  read.file = "my-lesson.md";
+  EXPECT_EQ(questions_of(read).front().marks, "a0ccd2c85628a1c5");
 }
 
 TEST(Question, EveryLessonHasTheSameOnesInBothLanguages) {

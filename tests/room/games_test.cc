@@ -73,8 +73,8 @@ TEST(WriteLedger, CountsTheWriteThatFigure8LosesWithTheWrongRuleAndNoOther) {
   ASSERT_TRUE(session.seek(session::AtEvent{0}));
   WriteLedger ledger(session.view());
   while (session.in_past() && session.step_event()) ledger.look(session.view());
-  // x is lost too, but it was never committed.
-  EXPECT_EQ(ledger.committed(), 1U);
+  // a, w, v and y are committed. x is lost too, but it was never committed.
+  EXPECT_EQ(ledger.committed(), 4U);
   EXPECT_EQ(ledger.lost(), 1U);
 }
 

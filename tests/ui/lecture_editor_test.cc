@@ -520,7 +520,7 @@ TEST(LectureEditorScreen, HasNoWordsOverWordsInSmallWindowsOrInChinese) {
       ASSERT_TRUE(h.click("welcome.lecture:lecture:edit"));
       ASSERT_TRUE(h.frames_until(50, [&] { return !h.app().part<LectureEditor>().busy(); }));
       EXPECT_EQ(h.app().part<LectureEditor>().draft().minutes(), 50U);
-      ASSERT_TRUE(h.click("editor.scene:2"));
+      ASSERT_TRUE(h.click("editor.scene:4"));
       for (const std::string tab : {"Add", "Scenes", "This scene"}) {
         h.click("editor.tab:" + tab);
         for (const std::string pane :

@@ -23,9 +23,8 @@ expect value n3 x = 2
 def turn_the_slides(window):
     window.click("welcome.teach")
     window.click("welcome.lecture:lecture")
-    window.click("notes.scene:5")
+    window.click("notes.scene:9")
     window.move_to("notes.end")
-    window.tap("Next")
     window.tap("Next")
     window.wait_for("a question for the class", lambda dump: "question.answer:1" in dump["widgets"])
 

@@ -285,7 +285,7 @@ class Pages(Visit):
             self.visit(PUZZLE, *how)
             self.user.browser.call("navigate", {"url": SERVER + "/"})
             self.user.wait("location.pathname.includes('what-raft-is-for') && document.querySelector('.live') !== null")
-            for stage, (button, effect) in enumerate((("Write x=1", "done"), ("Crash n1", "no answer"),
+            for stage, (button, effect) in enumerate((("Write x=1", "done"), ("Crash n1", "client waits"),
                                                       ("Cut off n1", "n3"), ("Restore all links", "x=3"), ("Crash n2", ""),
                                                       ("Write x=4", "done"))):
                 self.use(button)
@@ -397,7 +397,7 @@ class Pages(Visit):
         self.sees(".decides", next(rule["text"] for rule in account["rules"] if rule["decides"]))
         self.assertTrue(self.is_in_sight(".decides"))
         self.use("Next lesson")
-        self.user.wait("location.pathname.includes('/11-')")
+        self.user.wait("location.pathname.includes('/48-')")
 
     def test_the_logo_leads_to_the_next_lesson(self) -> None:
         self.visit(SERVER + "/lessons/00-what-raft-is-for.html")
@@ -550,7 +550,7 @@ class WithoutSight(Visit):
         student, pictures = self.do_lesson("00-what-raft-is-for")
         for words in ("n1 wears a crown. Its store: x=1.", "n3 is running. Its store: x=3.", "x=2: client waits."):
             self.assertIn(words, pictures[3])
-        self.assertIn("get x: no answer.", student.text())
+        self.assertIn("get x: client waits.", student.text())
         self.assertIn("x=4: done.", student.text("status"))
 
     def test_lesson_1(self) -> None:
@@ -561,8 +561,8 @@ class WithoutSight(Visit):
 
     def test_lesson_10(self) -> None:
         student, pictures = self.do_lesson("10-figure-8")
-        self.assertIn("n5 is down. Entry 1 of term 1: committed. Entry 2 of term 2: stored.", pictures[0])
-        self.assertEqual(pictures[0].count("Entry 2 of term 1, x=1: stored."), 4)
+        self.assertIn("n5 is down. Entry 1 of term 1, a=1: stored. Entry 2 of term 3, w=1: stored.", pictures[0])
+        self.assertEqual(pictures[0].count("Entry 2 of term 2, x=1: stored."), 3)
         self.assertIn("Is the majority's last entry of this term? Then commit it.", student.text())
 
     def test_arrows_only_move_and_space_answers(self) -> None:

@@ -249,7 +249,7 @@ class InChromium(unittest.TestCase):
     def test_space_goes_on_at_the_desk_also_after_a_click(self):
         room = self.room("lecture")
         notes = Tab(self.user, f"{room.address}desk#{room.key}", 1280, 800, touch=False)
-        notes.tap("[data-order='scene 2']")
+        notes.tap("[data-order='scene 1']")
         until(lambda: "A replicated state machine" in room.wall())
         self.user.press(" ", until_drawn=False)
         until(lambda: "Which failures Raft survives" in room.wall())

@@ -9,12 +9,14 @@
 #include "app/front_ends/pages/slider.h"
 #include "app/front_ends/pages/solving.h"
 #include "app/front_ends/pages/tables.h"
+#include "app/simulation/cluster/dialect.h"
 #include "app/simulation/own_core/base64.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/older_rules.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/wall_figures.h"
+#include "raft/config.h"
 
 namespace pages {
 namespace {
@@ -48,6 +50,10 @@ std::string cluster_html(const std::string& still, const std::string& sentence_h
                  attribute("class", "cluster") + attribute("aria-label", tr("The cluster")),
                  stage_html(still) + element("div", attribute("class", "under"),
                                              part("p", "sentence", sentence_html) + buttons_html));
+}
+
+std::string dialect_html(raft::Dialect dialect) {
+  return element("p", "", text_in("small", "", sim::dialect_words(dialect).text()));
 }
 
 std::string old_rules_html(std::uint64_t rules) {
@@ -216,7 +222,7 @@ Result<Page> lesson_page(std::string_view text, const std::string& path, const S
   RAFT_TRY_ASSIGN(const std::string inside, inside_html(lesson, site));
   const std::string html =
       text_in("h1", "", lesson.title) + text_in("p", "goal", lesson.goal) +
-      old_rules_html(lesson.config.rules) + sections +
+      old_rules_html(lesson.config.rules) + sections + dialect_html(lesson.config.dialect()) +
       element("footer", "",
               inside + next_html(path, site) + ways_on_html(path, site) + moment_html(site));
   LessonCanvas canvas(site.measure);
@@ -256,7 +262,7 @@ Result<Page> puzzle_page(std::string_view text, const std::string& path, const S
       element("div",
               R"( id="moves" role="group")" + attribute("aria-label", tr("What can happen next")),
               frame.parts["moves"]) +
-      shown("p", "left") + moment_html(site);
+      shown("p", "left") + dialect_html(raft::Dialect::kEtcd) + moment_html(site);
   const std::string html =
       element("div", attribute("class", "task"), prose_html(puzzle.task, path)) +
       element("div", attribute("class", "scrolls"), scrolling) +

@@ -137,7 +137,8 @@ Result<Page> list_page(const std::string& folder, const Site& site) {
   for (const Chapter& chapter : lessons ? std::span<const Chapter>(lesson::kChapters)
                                         : std::span<const Chapter>(kPuzzleChapters)) {
     std::string cards;
-    for (; file != files.end() && lesson::number_of(*file).value_or(0) <= chapter.last; ++file) {
+    for (; file != files.end(); ++file) {
+      if (lesson::number_of(lesson::listed_as(*file)).value_or(0) > chapter.last) break;
       RAFT_TRY_ASSIGN(const std::string card, card_html(folder, *file, site));
       cards += card;
     }

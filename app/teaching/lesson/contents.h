@@ -3,10 +3,20 @@
 
 #include <array>
 #include <cstdint>
+#include <string>
+#include <string_view>
 
 #include "app/support/words/tr.h"
 
 namespace lesson {
+
+// A lesson keeps its number, because stored progress names it. So one that was added later may
+// stand elsewhere in the course. Returns the path by which a lesson is sorted and put in a chapter.
+inline std::string listed_as(std::string path) {
+  constexpr std::string_view kAfterFigure8 = "48-what-etcd-does-differently.md";
+  if (path.ends_with(kAfterFigure8)) path.replace(path.size() - kAfterFigure8.size(), 2, "10");
+  return path;
+}
 
 // A chapter has the numbers up to `last`.
 struct Chapter {

@@ -9,6 +9,7 @@
 #include "app/support/os/paths.h"
 #include "app/support/os/system.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/contents.h"
 
 namespace lesson {
 namespace {
@@ -41,7 +42,8 @@ Result<std::vector<std::string>> lessons_in(const std::string& folder) {
   if (out.empty()) {
     return Error{Code::kNotFound, folder + ": there is no lesson in it, no NN-name.md"};
   }
-  std::sort(out.begin(), out.end());
+  std::sort(out.begin(), out.end(),
+            [](const std::string& a, const std::string& b) { return listed_as(a) < listed_as(b); });
   return out;
 }
 
@@ -78,11 +80,11 @@ std::string next_beside(const std::string& path) {
   const fs::path folder = fs::path(path).parent_path();
   const auto all = lessons_in(folder.empty() ? "." : os::text_of(folder));
   if (!all) return "";
-  const std::string name = fs::path(path).filename().string();
+  const std::string name = listed_as(fs::path(path).filename().string());
   for (const std::string& other : *all) {
     const fs::path file(other);
     if (!folder.empty() && file.parent_path().filename() != folder.filename()) continue;
-    if (file.filename().string() > name) return other;
+    if (listed_as(file.filename().string()) > name) return other;
   }
   return "";
 }

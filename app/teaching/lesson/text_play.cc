@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/simulation/cluster/dialect.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/text.h"
@@ -113,6 +114,7 @@ class TextPlayer {
     const Lesson& lesson = walk_.lesson();
     prose(filled(words_.title, {lesson.title, std::to_string(lesson.minutes)}));
     prose(lesson.goal);
+    prose(sim::dialect_words(lesson.config.dialect()).text());
     if (const words::Phrase old = old_rules_words(lesson.config.rules); !old.empty())
       prose(old.text());
     heading(0);

@@ -3,6 +3,7 @@
 #include <string>
 #include <utility>
 
+#include "app/simulation/cluster/dialect.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
@@ -14,6 +15,7 @@
 #include "app/teaching/lesson/terminal_text.h"
 #include "app/teaching/lesson/typed.h"
 #include "app/teaching/puzzle/game.h"
+#include "raft/config.h"
 
 namespace puzzle {
 namespace {
@@ -33,6 +35,7 @@ class Player {
 
   Result<bool> run() {
     say(puzzle_.title);
+    say(sim::dialect_words(raft::Dialect::kEtcd).text());
     if (const words::Phrase old = lesson::old_rules_words(puzzle_.bounds.rules); !old.empty())
       say(old.text());
     say(puzzle_.intro);

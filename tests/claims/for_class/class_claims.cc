@@ -255,8 +255,18 @@ void add_words(Book<M>& book) {
         m.record->commands().begin(), m.record->commands().end(),
         [&](const auto& one) { return one.at.events < m.now && one.line.starts_with(line); });
   });
+  // In etcd's dialect, each leader's log has a no-op.
+  book.claim("Raft as in figure 2", [](const Said&, M& m) {
+    return std::ranges::none_of(m.record->nodes(m.now), [&](NodeId id) {
+      const NodeState& node = m.record->node(id, m.now);
+      for (std::uint64_t index = 1; index <= node.last_entry().index; ++index) {
+        if (node.entry(index) && node.entry(index)->data.empty()) return true;
+      }
+      return false;
+    });
+  });
   // Each item of the grey badge needs an earlier command.
-  book.states_nothing({"{1}, {2}", "{1} · {2}", "with {1}", "without {1}"});
+  book.states_nothing({"{1} · {2}", "{1}, {2}", "with {1}", "without {1}"});
   book.claim("Changed: {1}", [](const Said& s, M& m) {
     const std::map<std::string, std::string> commands = {
         {"slow network", "link .*delay="},

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include <iostream>
+#include <map>
 
 #include "app/teaching/lesson/contents.h"
 #include "tests/claims/live/lecturer.h"
@@ -14,7 +15,7 @@ using picture::Hearing;
 using testing::HasSubstr;
 
 TEST(ClassQuestions, EachPressOffersTheSameHealthyClusterAndEachSceneComesBack) {
-  std::optional<sim::Digest> healthy;
+  std::map<raft::Dialect, sim::Digest> healthy;
   for (const std::string name : lesson::kPlaylists) {
     Lecturer l;
     l.open_playlist(name);
@@ -24,9 +25,11 @@ TEST(ClassQuestions, EachPressOffersTheSameHealthyClusterAndEachSceneComesBack) 
       EXPECT_TRUE(button.name == "healthy" && button.enabled);
       if (l.lecture->place().press + 1 < l.lecture->script().presses.size()) continue;
       const presenting::Sight left = l.sight;
+      const raft::Dialect dialect = l.run().view().config.dialect();
       ASSERT_TRUE(l.press("healthy"));
-      if (!healthy) healthy = l.run().cluster().digest();
-      EXPECT_EQ(l.run().cluster().digest(), *healthy);
+      const sim::Digest digest = l.run().cluster().digest();
+      EXPECT_EQ(l.run().view().config.dialect(), dialect);
+      EXPECT_EQ(digest, healthy.try_emplace(dialect, digest).first->second);
       EXPECT_EQ(l.sight.words.headline, "n1 leads, and all five stores agree");
       ASSERT_TRUE(l.turn());
       EXPECT_TRUE(l.sight.content == left.content && l.sight.words == left.words);

@@ -131,6 +131,7 @@ std::vector<std::string> buttons_of_rows(const sim::ClusterView& view) {
   for (const picture::SheetRow& row : presenting::what_if_sheet(view, true).rows) {
     for (const picture::ButtonFace& button : row.buttons) names.push_back(button.name);
   }
+  std::erase(names, presenting::kDialectButton);  // it starts a new run
   return names;
 }
 

@@ -112,7 +112,8 @@ void add_lesson_row(PanelContext& c, Column& column, const LessonEntry& entry) {
 
 std::string chapter_of(const LessonEntry& entry) {
   if (entry.lecture) return tr("Lectures");
-  const std::uint64_t number = lesson::number_of(entry.path).value_or(UINT64_MAX);
+  const std::uint64_t number =
+      lesson::number_of(lesson::listed_as(entry.path)).value_or(UINT64_MAX);
   return tr(
       std::find_if(lesson::kChapters.begin(), lesson::kChapters.end(),
                    [number](const lesson::Chapter& chapter) { return number <= chapter.last; })

@@ -12,6 +12,7 @@
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/puzzle_run.h"
+#include "app/simulation/cluster/dialect.h"
 #include "app/teaching/puzzle/standing.h"
 
 namespace ui {
@@ -52,6 +53,11 @@ void draw_guide_header(PanelContext& c) {
   const GuideHead head = guide_head(c);
   const scene::Style plain{.size = 16, .color = t.ink2}, small{.size = 15, .color = t.ink2};
   const auto unless_narrow = [&c](Piece piece) { return c.layout.narrow ? piece::none() : piece; };
+  // The picture has a badge for figure 2.
+  const Piece dialect =
+      c.view.config.is_figure_2()
+          ? piece::none()
+          : piece::label(sim::dialect_words(c.view.config.dialect()).text(), small);
   Pane s(c.gui, "###guide_header", c.layout.header, t.panel);
   s.list().rect({.y = s.h() - t.line, .w = s.w(), .h = t.line}, {}, {.fill = t.divider});
   draw_centred(s, length(c.layout.narrow ? Gap::kMedium : Gap::kLarge), [&](Column& column) {
@@ -59,8 +65,8 @@ void draw_guide_header(PanelContext& c) {
         {unless_narrow(piece::touchable(
              "guide.list", piece::joined({drawing::logo_piece(), piece::label(head.number, plain)}),
              {tr(info(head.list).what)}, c.sends(head.list))),
-         piece::text(head.title, bold(colored(plain, t.ink))), piece::fill(),
-         unless_narrow(piece::exactly(Share::kFifth, head.bars)),
+         piece::text(head.title, bold(colored(plain, t.ink))), unless_narrow(dialect),
+         piece::fill(), unless_narrow(piece::exactly(Share::kFifth, head.bars)),
          unless_narrow(piece::space(Gap::kSmall)), piece::label(head.progress, small),
          unless_narrow(piece::fill()),
          piece::button(
