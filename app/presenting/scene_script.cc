@@ -83,6 +83,17 @@ void use_class_names(lesson::Lesson& read) {
   }
 }
 
+// Free play on a slide has the Raft of the lesson before it, or else of the first one after it.
+raft::Dialect dialect_of_slide(const lesson::Playlist& playlist, std::size_t number) {
+  const lesson::Scene* nearest = nullptr;
+  for (std::size_t i = 0; i < playlist.scenes.size() && (i < number || nearest == nullptr); ++i) {
+    if (files::names_lesson(playlist.scenes[i].file)) nearest = &playlist.scenes[i];
+  }
+  if (nearest == nullptr) return raft::Dialect::kEtcd;
+  const lesson::Loaded loaded = lesson::load_lesson(lesson::path_of(playlist, *nearest));
+  return loaded.parsed.lesson ? loaded.parsed.lesson->config.dialect() : raft::Dialect::kEtcd;
+}
+
 Result<OpenedScene> open_slide(const lesson::Playlist& playlist, std::size_t number) {
   const lesson::Scene& scene = playlist.scenes[number];
   // While this is kept, the file is not decoded again.
@@ -91,7 +102,8 @@ Result<OpenedScene> open_slide(const lesson::Playlist& playlist, std::size_t num
   RAFT_TRY_ASSIGN(story::Outline outline, slide_outline(playlist, number));
   OpenedScene opened;
   opened.script.slide_notes = lesson::blocks_of_slide_text(scene.notes);
-  RAFT_TRY_ASSIGN(opened.run.session, session::Session::start({}));
+  RAFT_TRY_ASSIGN(opened.run.session, session::Session::start(sim::with_dialect(
+                                          {}, dialect_of_slide(playlist, number))));
   session::Session& fresh = *opened.run.session;
   outline.scenes.front().at = fresh.position();
   RAFT_TRY(add_deck(opened.script, std::move(outline), fresh));

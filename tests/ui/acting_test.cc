@@ -308,7 +308,7 @@ TEST(WhatIfInWatch, OffersANewRunOfThePapersRaftWhichDimsWhatItLacks) {
   EXPECT_TRUE(h.draws("Raft as in figure 2"));
   h.app().commands().run({"until leader any"});
   h.frame(3);
-  if (!h.has("what-if.reset")) ASSERT_TRUE(h.click("what-if"));
+  ASSERT_TRUE(h.has("what-if.reset") || h.click("what-if"));
   for (const char* name : {"what-if.pre-vote", "what-if.check-quorum", "what-if.add-node"})
     EXPECT_TRUE(h.has(name) && !h.enabled(name)) << name;
   EXPECT_TRUE(h.enabled("what-if.vote-not-stored"));

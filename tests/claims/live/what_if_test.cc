@@ -131,7 +131,6 @@ std::vector<std::string> buttons_of_rows(const sim::ClusterView& view) {
   for (const picture::SheetRow& row : presenting::what_if_sheet(view, true).rows) {
     for (const picture::ButtonFace& button : row.buttons) names.push_back(button.name);
   }
-  std::erase(names, presenting::kDialectButton);  // it starts a new run
   return names;
 }
 
@@ -144,8 +143,8 @@ std::vector<std::string> switches_of(const sim::ClusterView& view) {
 
 TEST_F(WhatIfSheet, TheDialectStartsAHealthyRunOfTheOtherRaft) {
   open_playlist("lecture");
-  const bool was_figure_2 = run().view().config.is_figure_2();
-  for (const bool is_figure_2 : {!was_figure_2, was_figure_2}) {
+  ASSERT_TRUE(run().view().config.is_figure_2()) << "a slide has the Raft of the lessons around it";
+  for (const bool is_figure_2 : {false, true}) {
     ASSERT_TRUE(flip("figure-2"));
     EXPECT_EQ(run().view().config.is_figure_2(), is_figure_2);
     EXPECT_EQ(switched_on().contains("what-if.figure-2"), is_figure_2);
