@@ -2,6 +2,7 @@
 #include <iostream>
 
 #include "app/checking/drawn/futures.h"
+#include "app/checking/drawn/saved.h"
 #include "app/checking/drawn/witness.h"
 #include "raft/rng.h"
 #include "tests/drawn/drawings.h"
@@ -15,11 +16,12 @@ session::RunOutcome played(const std::string& witness) {
   return run;
 }
 
-void check_past(const Drawing& drawing) {
+void check_past_in(const Drawing& drawing, raft::Dialect dialect) {
   const Occurrence found = can_occur(drawing);
   if (found.can != true) return;
-  session::RunOutcome run = played(past_witness(drawing, found.reigns));
+  session::RunOutcome run = played(past_witness(drawing, found.reigns, dialect));
   ASSERT_TRUE(run.session);
+  EXPECT_EQ(run.session->view().config.dialect(), dialect);
   const Drawing end = drawing_of(run.session->view()).value();
   for (std::size_t i = 0; i < drawing.size(); ++i) {
     EXPECT_EQ(end[i].log, drawing[i].log);
@@ -30,15 +32,16 @@ void check_past(const Drawing& drawing) {
   }
 }
 
-void check_futures(const Drawing& drawing) {
+void check_futures_in(const Drawing& drawing, raft::Dialect dialect) {
   for (std::size_t place = 0; place < drawing.size(); ++place) {
-    session::RunOutcome run = played(election_witness(drawing, place));
+    session::RunOutcome run = played(election_witness(drawing, place, dialect));
     ASSERT_TRUE(run.session);
+    EXPECT_EQ(run.session->view().config.dialect(), dialect);
     EXPECT_EQ(run.session->view().leader == id_of(place), ballot_of(drawing, place).wins);
   }
   for (const Entry entry : entries_of(drawing)) {
     for (const bool commits : {true, false}) {
-      const auto witness = entry_witness(drawing, entry, commits);
+      const auto witness = entry_witness(drawing, entry, commits, dialect);
       ASSERT_EQ(!witness, Fates(drawing).of(entry) == (commits ? Fate::kDoomed : Fate::kSafe));
       if (!witness) continue;
       session::RunOutcome run = played(*witness);
@@ -47,6 +50,27 @@ void check_futures(const Drawing& drawing) {
         EXPECT_EQ(holds(node.log, entry), commits) << *witness;
     }
   }
+}
+
+void check_past(const Drawing& drawing) {
+  check_past_in(drawing, raft::Dialect::kEtcd);
+  check_past_in(drawing, raft::Dialect::kFigure2);
+}
+
+void check_futures(const Drawing& drawing) {
+  check_futures_in(drawing, raft::Dialect::kEtcd);
+  check_futures_in(drawing, raft::Dialect::kFigure2);
+}
+
+TEST(Witnesses, ADrawingInFigure2KeepsItsCommitIndexAndStartsWithoutIt) {
+  const Saved saved{drawn_as("n1 in term 1, commit 1: 1\nn2 down: 1\nn3: 1"),
+                    {{"dialect", "figure-2"}}};
+  const Result<Saved> read = read_saved(print_saved(saved), "test");
+  ASSERT_TRUE(read) << read.error().message;
+  EXPECT_TRUE(*read == saved);
+  session::RunOutcome run = played(start_lines(saved.drawing, dialect_in(saved.options)));
+  ASSERT_TRUE(run.session);
+  EXPECT_TRUE(run.session->view().config.is_figure_2());
 }
 
 TEST(Witnesses, OfAllCasesEndAsClaimed) {

@@ -268,7 +268,8 @@ int check_marks(const Shown& shown, const TableRow& row, raft::NodeId leader) {
     return both(std::to_string(a.value), std::to_string(b.value));
   };
   const std::string state =
-      shown.names_states ? both(state_word(was->state), state_word(now->state)) : "^";
+      shown.names_states ? both(state_word(was->state), state_word(now->state)) : "";
+  EXPECT_TRUE(shown.names_states || !text.contains("probe")) << text;
   EXPECT_THAT(text, testing::ContainsRegex(state + "match " + index(was->match, now->match) +
                                            "next " + index(was->next, now->next) + "$"));
   EXPECT_TRUE(!match || is_at_entry(shown, row, *match, now->match.value)) << text;

@@ -234,7 +234,9 @@ TEST_P(ActingOn, ASwitchGivesABadgeWhichOpensTheSheetAndResetRestoresTheSlide) {
   const presenting::Sight slide = l.sight();
   l.click(
       {"bar.what-if", "what-if.vote-without-log-check", "what-if.slow-network", "what-if.close"});
-  EXPECT_THAT(l.wall_text(), testing::HasSubstr("Rule off: the log check\nChanged: slow network"));
+  EXPECT_THAT(
+      l.wall_text(),
+      testing::HasSubstr("Rule off: the log check\nRaft as in figure 2 · Changed: slow network"));
   EXPECT_FALSE(l.has("what-if.reset"));
   l.click({"badge.what-if", "what-if.reset"});
   EXPECT_TRUE(l.sight() == slide);
@@ -379,7 +381,7 @@ TEST_F(UsualQuestion, WhatIfAFollowerIsDownDuringACompaction) {
   ASSERT_TRUE(wait(10, [&] { return node(1).log->compacted > node(4).log->last; }));
   click({"node:n4", "class.crash"});
   --clicks;  // the menu has closed after the crash, so this question takes a ninth click
-  EXPECT_TRUE(wait(15, [&] { return node(4).log->compacted > 0; }));
+  EXPECT_TRUE(wait(15, [&] { return node(4).log->compacted > 0; })) << wall_text();
   EXPECT_TRUE(wait(5, [&] { return !node(4).store.empty() && node(4).store == node(1).store; }));
 }
 
@@ -413,7 +415,9 @@ TEST_F(UsualQuestion, WhatIfThereAreTwoCandidatesAtOnce) {
 }
 
 TEST_F(UsualQuestion, WhatIfThereIsASixthNode) {
-  click({"bar.what-if", "what-if.add-node", "what-if.close", "bar.play"});
+  // Figure 2 has no changes of members.
+  click({"bar.what-if", "what-if.figure-2", "bar.what-if", "what-if.add-node", "what-if.close",
+         "bar.play"});
   EXPECT_TRUE(comes("6 of 6. A majority is 4"));
   EXPECT_TRUE(has("node:n6"));
 }

@@ -103,8 +103,8 @@ TEST_F(StoryFields, StylesStayAndTheTeacherSetsThem) {
   h.type("a.md");
   h.key(key::kEnter);
   h.frame(3);
-  const std::string wall = R"(are **followers**. \*Not\* so **bold** [*see*](a.md))";
-  first = first_with("are **followers**.\n```", wall + "\n```");
+  const std::string wall = R"(a running **timer**. \*Not\* so **bold** [*see*](a.md))";
+  first = first_with("a running **timer**.\n```", wall + "\n```");
   EXPECT_EQ(saved(), first);
   press({"story.for:Notes"});
   append("story.notes", "");

@@ -102,7 +102,13 @@ Result<Drawing> read_drawing(std::string_view text, std::string_view file,
   if (text.find('\0') != std::string_view::npos)
     return error_at(start, "this is no text; write each log on a line, such as n1: 1 1 4");
   const std::vector<std::string_view> lines = characters::lines_of(text);
-  const Result<scenario::Script> script = scenario::parse_script(text, file);
+  // A drawing may have commit indexes in either dialect, so its dialect's line counts as a comment.
+  std::string in_etcd(text);
+  for (const std::string_view line : lines) {
+    if (line.starts_with("dialect figure-2"))
+      in_etcd[static_cast<std::size_t>(line.data() - text.data())] = '#';
+  }
+  const Result<scenario::Script> script = scenario::parse_script(in_etcd, file);
   if (any_in(lines, is_boot_line)) {
     if (!script) return script.error();
     return with_open_terms(drawing_of_script(*script), lines);

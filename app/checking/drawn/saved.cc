@@ -10,6 +10,10 @@
 
 namespace drawn {
 
+std::string dialect_line(raft::Dialect dialect) {
+  return dialect == raft::Dialect::kFigure2 ? "dialect figure-2\n" : "";
+}
+
 Result<sim::ClusterConfig> config_with(const std::map<std::string, std::string>& options) {
   sim::ClusterConfig config;
   if (const auto named = options.find(std::string(kDialectKey)); named != options.end()) {
@@ -23,15 +27,30 @@ Result<sim::ClusterConfig> config_with(const std::map<std::string, std::string>&
   return config;
 }
 
+raft::Dialect dialect_in(const std::map<std::string, std::string>& options) {
+  const auto named = options.find(std::string(kDialectKey));
+  return sim::dialect_of(named == options.end() ? "" : named->second)
+      .value_or(raft::Dialect::kEtcd);
+}
+
+std::string start_lines(Drawing drawing, raft::Dialect dialect) {
+  if (dialect == raft::Dialect::kFigure2) {
+    for (Node& node : drawing) node.commit = {};
+  }
+  return dialect_line(dialect) + boot_lines(drawing);
+}
+
 std::string option_lines(const std::map<std::string, std::string>& options) {
   std::string text;
-  for (const auto& [key, value] : options)
-    text += (key == kDialectKey ? "" : "set ") + key + " " + value + "\n";
+  for (const auto& [key, value] : options) {
+    if (key != kDialectKey) text += "set " + key + " " + value + "\n";
+  }
   return text;
 }
 
 std::string print_saved(const Saved& saved) {
-  const std::string text = boot_lines(saved.drawing) + option_lines(saved.options);
+  const std::string text = dialect_line(dialect_in(saved.options)) + boot_lines(saved.drawing) +
+                           option_lines(saved.options);
   std::string open;
   for (std::size_t place = 0; place < saved.drawing.size(); ++place) {
     if (saved.drawing[place].term_open) open += " " + raft::node_name(id_of(place));

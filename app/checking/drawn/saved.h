@@ -24,7 +24,12 @@ struct Saved {
 
 // Errors: kInvalidArgument for an option that does not exist, or does not fit.
 Result<sim::ClusterConfig> config_with(const std::map<std::string, std::string>& options);
-// Returns them as lines of a scenario's header.
+raft::Dialect dialect_in(const std::map<std::string, std::string>& options);
+// Returns the line of a scenario's header, or nothing for etcd.
+std::string dialect_line(raft::Dialect dialect);
+// Returns the lines that start the drawing. In figure 2, each commit index starts at 0.
+std::string start_lines(Drawing drawing, raft::Dialect dialect);
+// Returns the `set` lines of the options.
 std::string option_lines(const std::map<std::string, std::string>& options);
 
 std::string print_saved(const Saved& saved);

@@ -4,6 +4,7 @@
 
 #include "app/checking/drawn/fates.h"
 #include "app/checking/drawn/futures.h"
+#include "app/checking/drawn/saved.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/statement.h"
 #include "raft/node_name.h"
@@ -33,13 +34,13 @@ Places all_but(const Drawing& drawing, std::size_t place) {
 // Between the steps of a witness all links are cut, and no timer fires.
 class WitnessWriter {
  public:
-  WitnessWriter(const std::string& header, Drawing start)
-      : text_(header), state_(std::move(start)) {
+  WitnessWriter(const std::string& header, Drawing start, raft::Dialect dialect)
+      : text_(header), state_(std::move(start)), has_no_op_(dialect == raft::Dialect::kEtcd) {
     text_ +=
         "set election-tick 100000   # only campaign starts an election\n"
-        "set max-size-per-msg 0     # entries travel one at a time\n"
-        "set max-inflight 1\n"
-        "network perfect\n";
+        "set max-size-per-msg 0     # entries travel one at a time\n";
+    if (dialect == raft::Dialect::kEtcd) line("set max-inflight 1");
+    line("network perfect");
   }
 
   void line(const std::string& command) { text_ += command + "\n"; }
@@ -83,7 +84,7 @@ class WitnessWriter {
     ask(reign.leader, reign.term, reign.voters);
     // The votes still arrive, but the voters get no entries.
     for (const std::size_t voter : reign.voters) line("cut " + leader + "->" + name_of(voter));
-    if (reign.appends == 0) line("set " + leader + " sync-latency 10000");
+    if (loses_no_op(reign)) line("set " + leader + " sync-latency 10000");
     line("until leader " + leader + kPatience);
   }
 
@@ -93,11 +94,9 @@ class WitnessWriter {
     cut_all();
     play(reign, state_);
     const Log& log = state_[reign.leader].log;
-    // Its first entry is the empty one of a new leader.
-    for (std::size_t index = log.size() - reign.appends + 2; index <= log.size(); ++index) {
-      const sim::DrawnPut put = sim::drawn_put({index}, reign.term);
-      line("put " + put.key + " " + put.value + " via " + leader);
-    }
+    const std::size_t first = log.size() - reign.appends + 1;
+    for (std::size_t index = has_no_op_ ? first + 1 : first; index <= log.size(); ++index)
+      put(reign, index);
     if (reign.appends > 0) wait_for_disk(reign.leader);
     for (const Copy& copy : reign.copies) {
       say(phrase("{1} gets the log of {2} up to index {3}", id_of(copy.follower),
@@ -107,11 +106,11 @@ class WitnessWriter {
       cut_all();
       wait_for_disk(copy.follower);
     }
-    say(reign.appends == 0
+    say(loses_no_op(reign)
             ? phrase("{1} crashes before its no-op is on the disk", id_of(reign.leader))
             : phrase("{1} crashes and restarts", id_of(reign.leader)));
     line("crash " + leader);
-    if (reign.appends == 0) line("set " + leader + " sync-latency 0.1");
+    if (loses_no_op(reign)) line("set " + leader + " sync-latency 0.1");
     line("restart " + leader);
     line("tick 1");
   }
@@ -125,6 +124,7 @@ class WitnessWriter {
     line("until leader " + name_of(last.leader) + kPatience);
     say(phrase("all nodes get the log of {1}", id_of(last.leader)));
     const std::size_t index = state_[last.leader].log.size() + 1;
+    if (!has_no_op_) put(last, index);
     line("until committed " + print({{index}, last.term}) + " and converged" + kPatience);
   }
 
@@ -132,6 +132,13 @@ class WitnessWriter {
   static constexpr const char* kPatience = " within 2000";
 
   std::size_t up_nodes() const { return all_but(state_, state_.size()).size(); }
+
+  bool loses_no_op(const Reign& reign) const { return has_no_op_ && reign.appends == 0; }
+
+  void put(const Reign& reign, std::size_t index) {
+    const sim::DrawnPut write = sim::drawn_put({index}, reign.term);
+    line("put " + write.key + " " + write.value + " via " + name_of(reign.leader));
+  }
 
   void announce(const Reign& reign, const Places& voters) {
     say(voters.size() == 1 ? phrase("{1} wins term {2} alone", id_of(reign.leader), reign.term)
@@ -156,14 +163,16 @@ class WitnessWriter {
 
   std::string text_;
   Drawing state_;
+  bool has_no_op_;      // a new leader appends its first entry by itself
   bool alone_ = false;  // all links are cut
   bool was_cut_ = false;
 };
 
 }  // namespace
 
-std::string past_witness(const Drawing& drawing, const Reigns& reigns) {
-  WitnessWriter out("nodes " + std::to_string(drawing.size()) + "\n", Drawing(drawing.size()));
+std::string past_witness(const Drawing& drawing, const Reigns& reigns, raft::Dialect dialect) {
+  WitnessWriter out(dialect_line(dialect) + "nodes " + std::to_string(drawing.size()) + "\n",
+                    Drawing(drawing.size()), dialect);
   for (const Reign& reign : reigns) out.reign(reign);
   for (std::size_t place = 0; place < drawing.size(); ++place) {
     const raft::Term term = drawing[place].term;
@@ -183,8 +192,8 @@ std::string past_witness(const Drawing& drawing, const Reigns& reigns) {
   return out.finish();
 }
 
-std::string election_witness(const Drawing& drawing, std::size_t candidate) {
-  WitnessWriter out(boot_lines(drawing), drawing);
+std::string election_witness(const Drawing& drawing, std::size_t candidate, raft::Dialect dialect) {
+  WitnessWriter out(start_lines(drawing, dialect), drawing, dialect);
   out.say(phrase("{1} asks the others for their votes", id_of(candidate)));
   out.ask(candidate, {highest_term(drawing).value + 1}, all_but(drawing, candidate));
   const std::string leads = "leader " + name_of(candidate);
@@ -200,7 +209,8 @@ std::string election_witness(const Drawing& drawing, std::size_t candidate) {
   return out.finish();
 }
 
-std::optional<std::string> entry_witness(const Drawing& start, Entry entry, bool commits) {
+std::optional<std::string> entry_witness(const Drawing& start, Entry entry, bool commits,
+                                         raft::Dialect dialect) {
   const Drawing drawing = all_up(start);
   const Fates fates(drawing);
   const Places winners = fates.contenders(entry, commits);
@@ -209,7 +219,7 @@ std::optional<std::string> entry_witness(const Drawing& start, Entry entry, bool
   Places now = winners;
   std::erase_if(now, [&](std::size_t place) { return !ballot_of(drawing, place).wins; });
   const bool weakest = fates.of(entry) == Fate::kSafe && !now.empty();
-  WitnessWriter out(boot_lines(drawing), drawing);
+  WitnessWriter out(start_lines(drawing, dialect), drawing, dialect);
   out.settle(way_to_win(drawing, weakest ? now.back() : winners.front()));
   out.say(commits ? phrase("entry {1} is committed", print(entry))
                   : phrase("entry {1} is gone from all logs", print(entry)));

@@ -67,8 +67,8 @@ Result<std::vector<exercises::Problem>> own_problems(const Arguments& arguments,
   if (arguments.has("--kind") && std::any_of(order.kinds.begin(), order.kinds.end(), is_node))
     return usage_error("--kind node needs new logs; with " + file + ", take occur, elect or entry");
   std::vector<words::Phrase> remarks;
-  RAFT_TRY_ASSIGN(const drawn::Drawing drawing, drawing_in(file, remarks));
-  auto problems = exercises::problems_about(drawing, order.kinds, order.seed);
+  RAFT_TRY_ASSIGN(const drawn::Saved saved, drawing_in(file, remarks));
+  auto problems = exercises::problems_about(saved.drawing, order.kinds, order.seed);
   if (!problems) return usage_error(file + ": " + problems.error().message);
   const bool counted = arguments.has("--count");
   if (counted && order.count > problems->size()) {

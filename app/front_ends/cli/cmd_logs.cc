@@ -105,7 +105,8 @@ void print_drawing(const drawn::Drawing& drawing, const drawn::Answers& answers)
 }
 
 // Returns the scenario that --of asks for. Errors: kInvalidArgument, also if there is no such run.
-Result<std::string> future_witness(const drawn::Drawing& drawing, const std::string& wish) {
+Result<std::string> future_witness(const drawn::Drawing& drawing, const std::string& wish,
+                                   raft::Dialect dialect) {
   const std::size_t blank = std::min(wish.find(' '), wish.size());
   const std::string verb = wish.substr(0, blank);
   const std::string what = wish.substr(std::min(blank + 1, wish.size()));
@@ -113,11 +114,12 @@ Result<std::string> future_witness(const drawn::Drawing& drawing, const std::str
   if (verb == "elect" && node && node->value <= drawing.size()) {
     const auto place = static_cast<std::size_t>(node->value - 1);
     if (drawing[place].down) return usage_error(what + " is down, so it starts no election");
-    return drawn::election_witness(drawing, place);
+    return drawn::election_witness(drawing, place, dialect);
   }
   for (const drawn::Entry entry : drawn::entries_of(drawing)) {
     if ((verb != "commit" && verb != "lose") || drawn::print(entry) != what) continue;
-    if (auto text = drawn::entry_witness(drawing, entry, verb == "commit")) return *std::move(text);
+    if (auto text = drawn::entry_witness(drawing, entry, verb == "commit", dialect))
+      return *std::move(text);
     return usage_error("no run can " + wish + ", because that entry is " +
                        std::string(drawn::fate_name(drawn::Fates(drawing).of(entry))));
   }
@@ -142,14 +144,16 @@ Result<Exit> logs_command(const Arguments& arguments) {
   const auto wish = arguments.value("--of");
   if (wish && out.empty()) return usage_error("--of goes with --witness");
   std::vector<words::Phrase> remarks;
-  RAFT_TRY_ASSIGN(const drawn::Drawing drawing, drawing_in(file, remarks));
+  RAFT_TRY_ASSIGN(const drawn::Saved saved, drawing_in(file, remarks));
+  const drawn::Drawing& drawing = saved.drawing;
+  const raft::Dialect dialect = drawn::dialect_in(saved.options);
   const drawn::Answers answers = drawn::answers_for(drawing);
   const drawn::Occurrence& found = answers.occurrence;
   std::string witness;
   if (wish && found.can != false) {
-    RAFT_TRY_ASSIGN(witness, future_witness(drawing, *wish));
+    RAFT_TRY_ASSIGN(witness, future_witness(drawing, *wish, dialect));
   } else if (!out.empty() && found.can == true) {
-    witness = drawn::past_witness(drawing, found.reigns);
+    witness = drawn::past_witness(drawing, found.reigns, dialect);
   }
   if (!witness.empty() && files::names_lesson(out)) {
     RAFT_TRY_ASSIGN(witness,

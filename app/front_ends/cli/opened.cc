@@ -92,13 +92,12 @@ Opened open_run(const std::string& file, const session::Target& target, const st
                             : open_scenario(file, target, core, text);
 }
 
-Result<drawn::Drawing> drawing_in(const std::string& file, std::vector<words::Phrase>& remarks) {
+Result<drawn::Saved> drawing_in(const std::string& file, std::vector<words::Phrase>& remarks) {
   RAFT_TRY_ASSIGN(const std::string text,
                   or_file_error(files::read_text_file(file, drawn::kMostTextBytes)));
-  RAFT_TRY_ASSIGN(drawn::Drawing drawing,
-                  or_usage_error(drawn::read_drawing(text, file, &remarks)));
+  RAFT_TRY_ASSIGN(drawn::Saved saved, or_usage_error(drawn::read_saved(text, file, &remarks)));
   for (const words::Phrase& remark : remarks) message(file + ": " + remark.english());
-  return drawing;
+  return saved;
 }
 
 }  // namespace cli

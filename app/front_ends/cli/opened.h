@@ -5,6 +5,7 @@
 #include <string>
 
 #include "app/checking/drawn/reader.h"
+#include "app/checking/drawn/saved.h"
 #include "app/simulation/session/run_scenario.h"
 
 namespace cli {
@@ -34,6 +35,6 @@ Status make_folder(const std::string& path);
 session::Exit replay_exit(const Error& error);
 
 // Reads a file of drawn logs. Prints the remarks on it, and adds them to `remarks`.
-Result<drawn::Drawing> drawing_in(const std::string& file, std::vector<words::Phrase>& remarks);
+Result<drawn::Saved> drawing_in(const std::string& file, std::vector<words::Phrase>& remarks);
 
 }  // namespace cli

@@ -13,7 +13,7 @@ words::Phrase crash_remark(const News& news) {
     if (one.id.event == news.told.event && commit != nullptr &&
         one.rule == decisions::AnyRule(decisions::WorldRule::kCrashes) &&
         commit->now < one.seen.commit.value && !std::holds_alternative<sim::DiskLost>(one.detail))
-      return words::phrase("{1} had not stored its commit index {2}, so that falls to {3}",
+      return words::phrase("{1}'s commit index {2} was only in its memory, so it falls to {3}",
                            one.who.node, one.seen.commit, commit->now);
   }
   return {};

@@ -58,7 +58,8 @@ Phrase rule_of_fact(const sim::Fact& fact, bool leads) {
   if (commits && leads) return rule_of_commit(fact.core);
   if (commits) return phrase("a follower learns from its leader what is committed");
   if (fact.kind == kTruncate) return phrase("where two logs conflict, the leader's entries win");
-  if (fact.kind == kSnapshot) return phrase("a snapshot has all that its sender had applied");
+  if (fact.kind == kSnapshot)
+    return phrase("a snapshot stands in for all entries up to its last one");
   if (fact.kind == kCrash) return phrase("a crash loses all that the disk has not stored");
   if (fact.kind == kRestart) return phrase("a node always starts as a follower");
   return {};

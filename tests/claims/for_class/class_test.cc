@@ -44,6 +44,7 @@ lesson::Focus focus_for(std::uint64_t seed, const sim::ClusterView& view) {
 TEST(ClassClaims, EachTemplateHasAClaim) {
   std::set<std::string> templates =
       templates_in({"app/presenting/for_class", "app/presenting/what_if.cc"});
+  templates.insert("Raft as in figure 2");  // the badge has it from sim::dialect_words()
   EXPECT_EQ(class_book().outdated(templates), "");
   // The close-ups have their claims in tests/claims/close_ups.
   for (const std::string& key : templates_in({"app/presenting/for_class/node_inside_words.cc"}))

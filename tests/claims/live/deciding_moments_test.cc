@@ -446,7 +446,7 @@ TEST_F(DecidingMoment, ACommitSaysWhatTheLeaderKnowsAndACrashWhatItLoses) {
                                      testing::Not(HasSubstr("3 of 5"))));
   click({1});
   ASSERT_TRUE(press("crash"));
-  EXPECT_THAT(words(), HasSubstr("n1 had not stored its commit index 2, so that falls to 1."));
+  EXPECT_THAT(words(), HasSubstr("commit index 2 was only in its memory, so it falls to 1."));
   ASSERT_TRUE(press("play") && reads_within(30, "only with one of its own: the no-op"));
   EXPECT_THAT(wall(), HasSubstr("A new leader commits"));
 }

@@ -89,7 +89,7 @@ void add_rule_claims(Book<LiveMoment>& book) {
                const raft::EntryPtr entry = leader.entry(m.news.entry.value);
                return entry->data.empty() && entry->term.value == leader.term;
              });
-  book.claim("{1} had not stored its commit index {2}, so that falls to {3}",
+  book.claim("{1}'s commit index {2} was only in its memory, so it falls to {3}",
              [](const Said& s, M& m) {
                const NodeState& now = m.record.node(s.node(1), m.told);
                return m.record.node(s.node(1), m.told - 1).commit == s.number(2) &&
@@ -107,8 +107,8 @@ void add_rule_claims(Book<LiveMoment>& book) {
   book.states_nothing({"a candidate needs the votes of a majority",
                        "a node that hears from no leader in time starts an election",
                        "here a change counts once it is applied; in the paper, at once",
-                       "a snapshot has all that its sender had applied", "the trace ends here",
-                       "a candidate leads once a majority has voted for it",
+                       "a snapshot stands in for all entries up to its last one",
+                       "the trace ends here", "a candidate leads once a majority has voted for it",
                        "a node first asks if it could win, so that it deposes no leader in vain",
                        "with check-quorum, a leader without a majority steps down",
                        "a newer term beats an older one",

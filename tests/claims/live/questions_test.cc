@@ -40,8 +40,9 @@ TEST(ClassQuestions, EachPressOffersTheSameHealthyClusterAndEachSceneComesBack) 
 class ClassQuestion : public testing::Test, protected Lecturer {
  protected:
   void SetUp() override {
+    // These questions are about etcd's Raft. Its switch makes the cluster healthy.
     open_playlist("lecture");
-    ASSERT_TRUE(press("healthy"));
+    ASSERT_TRUE(press("what-if.figure-2"));
   }
   void TearDown() override {
     EXPECT_LE(clicks, most_clicks);

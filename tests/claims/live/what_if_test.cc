@@ -149,7 +149,7 @@ TEST_F(WhatIfSheet, TheDialectStartsAHealthyRunOfTheOtherRaft) {
     EXPECT_EQ(run().view().config.is_figure_2(), is_figure_2);
     EXPECT_EQ(switched_on().contains("what-if.figure-2"), is_figure_2);
     ASSERT_NE(run().view().leader, raft::kNoNode);
-    EXPECT_EQ(run().view().commit.value, is_figure_2 ? 0U : 1U);
+    EXPECT_EQ(run().view().commit.value, is_figure_2 ? 2U : 3U);
     EXPECT_EQ(flip("add-node"), !is_figure_2);
   }
 }

@@ -21,6 +21,7 @@ struct MessageArrival {
   sim::Fact end{};
   std::vector<sim::Fact> effects{};
   bool led = false, errs = false;  // the receiver was a leader; it makes a mistake
+  bool campaigned = false;         // the receiver was asking for votes
   bool sender_leads = false;       // at the moment from which the close-up looks back
   raft::Term term{};               // the receiver's, before the arrival
   raft::Index commit{}, last{};
@@ -187,7 +188,7 @@ StepWords role_close_up(const MessageArrival& arrival) {
             phrase("This message carries term {1}. A leader that sees a higher term gives up, "
                    "whoever has sent it.",
                    term->term)};
-  if (change->reason != raft::Reason::kLeaderHeard) return {};
+  if (change->reason != raft::Reason::kLeaderHeard || !arrival.campaigned) return {};
   return {phrase("Why {1} follows {2}", node, sender),
           phrase("The term of {1} is not higher than the leader's, so it stops asking for votes.",
                  node)};
@@ -349,6 +350,8 @@ Result<Told> tell_close_up(Played& played, const sim::Position& at, const CloseL
     const sim::NodeView* receiver = session.view().node(arrival.to());
     if (receiver == nullptr) return Told{};
     arrival.led = receiver->role == sim::RoleName::kLeader;
+    arrival.campaigned = receiver->role == sim::RoleName::kCandidate ||
+                         receiver->role == sim::RoleName::kPreCandidate;
     arrival.term = receiver->term;
     arrival.commit = receiver->commit;
     arrival.last = receiver->last;

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "app/checking/drawn/saved.h"
 #include "app/checking/drawn/witness.h"
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/draw_logs/requests.h"
@@ -47,6 +48,8 @@ class AnswersPane {
  private:
   static std::string name_of(std::size_t place) { return raft::node_name(drawn::id_of(place)); }
 
+  raft::Dialect dialect() const { return drawn::dialect_in(draft_.options()); }
+
   // `scenario` is called only on a click.
   Piece proof_link(const Column& page, const std::string& name, const std::string& label,
                    const std::string& title, std::function<std::string()> scenario) const {
@@ -77,9 +80,10 @@ class AnswersPane {
     add_title(
         page, tr("Can these logs occur?"), "",
         !shown ? piece::none()
-               : proof_link(
-                     page, "past", tr("Show me"), tr("A run from empty disks to these logs"),
-                     [&logs = logs_, &found] { return drawn::past_witness(logs, found.reigns); }));
+               : proof_link(page, "past", tr("Show me"), tr("A run from empty disks to these logs"),
+                            [&logs = logs_, &found, dialect = dialect()] {
+                              return drawn::past_witness(logs, found.reigns, dialect);
+                            }));
     const scene::Style verdict =
         colored(page.type().heading, found.can == false ? page.theme().danger : page.theme().ink);
     page.between({piece::label(!found.can   ? tr("Not known.")
@@ -111,7 +115,9 @@ class AnswersPane {
       const Piece widest = drawing::link(piece::label(tr("Why not?"), row.type().small));
       const Piece link =
           proof_link(row, "elect:" + name, ballot.wins ? tr("Show me") : tr("Why not?"), words,
-                     [&logs = logs_, place] { return drawn::election_witness(logs, place); });
+                     [&logs = logs_, place, dialect = dialect()] {
+                       return drawn::election_witness(logs, place, dialect);
+                     });
       row.line({piece::label(name, colored(row.type().heading, ink), "n0"),
                 piece::label(verdict, colored(row.type().body, ink), tr("down")),
                 drawing::voters(ballot, place, logs_.size()),
@@ -134,8 +140,8 @@ class AnswersPane {
     return proof_link(
         row, (commits ? "commit:" : "lose:") + name, label,
         commits ? tr("A run that commits entry {1}", name) : tr("A run that loses entry {1}", name),
-        [&logs = logs_, entry, commits] {
-          return drawn::entry_witness(logs, entry, commits).value_or("");
+        [&logs = logs_, entry, commits, dialect = dialect()] {
+          return drawn::entry_witness(logs, entry, commits, dialect).value_or("");
         });
   }
 

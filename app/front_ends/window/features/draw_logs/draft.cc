@@ -87,6 +87,9 @@ Status Draft::set_option(const std::string& key, const std::string& value) {
   std::map<std::string, std::string> options = options_;
   options[key] = value;
   RAFT_TRY(drawn::config_with(options));
+  // A saved drawing names no dialect if that is etcd.
+  if (drawn::dialect_in(options) == raft::Dialect::kEtcd)
+    options.erase(std::string(drawn::kDialectKey));
   options_ = std::move(options);
   return ok();
 }
@@ -101,7 +104,7 @@ std::string Draft::option(const std::string& key) const {
 }
 
 std::string Draft::scenario() const {
-  return drawn::boot_lines(drawing()) + drawn::option_lines(options_);
+  return drawn::start_lines(drawing(), drawn::dialect_in(options_)) + drawn::option_lines(options_);
 }
 
 }  // namespace ui
