@@ -379,6 +379,7 @@ TEST_F(UsualQuestion, WhatIfAFollowerIsDownDuringACompaction) {
   ASSERT_TRUE(client_hears(picture::Hearing::kDone));
   click({"bar.compact"});
   ASSERT_TRUE(wait(10, [&] { return node(1).log->compacted > node(4).log->last; }));
+  wait(5);  // an append with the missing entry may still be on its way
   click({"node:n4", "class.crash"});
   --clicks;  // the menu has closed after the crash, so this question takes a ninth click
   EXPECT_TRUE(wait(15, [&] { return node(4).log->compacted > 0; })) << wall_text();
