@@ -80,7 +80,8 @@ void Server::answer_append_entries(const Rpc& rpc) {
     return reply(false, rpc.index);
   Number index = rpc.index;
   for (const Entry& entry : rpc.entries) {
-    if (++index <= state_.last() && state_.term_at(index) != entry.term)
+    ++index;
+    if (index <= state_.last() && state_.term_at(index) != entry.term)
       state_.log.resize(index - state_.base - 1);
     if (index > state_.last()) state_.log.push_back(entry);
   }
@@ -182,8 +183,10 @@ void Server::judge_append_entries(const Rpc& rpc) {
   demand(rpc.entries.empty() == (rpc.index == state_.last()),
          "only a follower that lacks nothing gets no entries");
   Number index = rpc.index;
-  for (const Entry& entry : rpc.entries)
-    demand(++index <= state_.last() && entry == state_.at(index), "the entries are the log's");
+  for (const Entry& entry : rpc.entries) {
+    ++index;
+    demand(index <= state_.last() && entry == state_.at(index), "the entries are the log's");
+  }
   demand(rpc.leader_commit == commit_index_, "leaderCommit is commitIndex");
   follower.silence = 0;
   follower.is_owed_append = false;

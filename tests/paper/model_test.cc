@@ -172,23 +172,25 @@ TEST(PapersServers, RejectEtcd) {
 }
 
 // Situations that random runs seldom reach, as a header and commands.
-const std::map<raft::Mistake, std::pair<std::string, std::string>> kDirected = {
-    // A repeated append is shorter than the first one, and brings a higher leaderCommit.
-    {raft::Mistake::kCommitByOwnLast,
-     {"",
-      "campaign n1\ntick 3\nlinks only none\nput a 1\nput b 2\ntick 2\nmend n1->n3\ntick 2\n"
-      "set max-size-per-msg 0\nmend n1->n2\nmend n2->n1\ntick 9\n"}},
-    // A success of term 1 reaches the same leader in term 2.
-    {raft::Mistake::kStaleAppendReplyCounts,
-     {"",
-      "campaign n1\ntick 3\nhold n2->n1\nput a 1\ntick 2\ncrash n1\nrestart n1\ncampaign n1\ntick "
-      "3\n"
-      "deliver append-reply n2->n1\n"}},
-    // The snapshot's last entry conflicts with the follower's log.
-    {raft::Mistake::kSnapshotKeepsConflict,
-     {"boot n1 log=1,2\nboot n2 log=1,2\nboot n3 log=1,1,1,1\n",
-      "partition {n3}\ncampaign n1\ntick 3\nput a 1\ntick 3\ncompact n1\nheal\ntick 9\n"}},
-};
+std::map<raft::Mistake, std::pair<std::string, std::string>> directed_cases() {
+  return {
+      // A repeated append is shorter than the first one, and brings a higher leaderCommit.
+      {raft::Mistake::kCommitByOwnLast,
+       {"",
+        "campaign n1\ntick 3\nlinks only none\nput a 1\nput b 2\ntick 2\nmend n1->n3\ntick 2\n"
+        "set max-size-per-msg 0\nmend n1->n2\nmend n2->n1\ntick 9\n"}},
+      // A success of term 1 reaches the same leader in term 2.
+      {raft::Mistake::kStaleAppendReplyCounts,
+       {"",
+        "campaign n1\ntick 3\nhold n2->n1\nput a 1\ntick 2\ncrash n1\nrestart n1\n"
+        "campaign n1\ntick 3\n"
+        "deliver append-reply n2->n1\n"}},
+      // The snapshot's last entry conflicts with the follower's log.
+      {raft::Mistake::kSnapshotKeepsConflict,
+       {"boot n1 log=1,2\nboot n2 log=1,2\nboot n3 log=1,1,1,1\n",
+        "partition {n3}\ncampaign n1\ntick 3\nput a 1\ntick 3\ncompact n1\nheal\ntick 9\n"}},
+  };
+}
 
 TEST(PapersServers, RejectEachMistakeThatBreaksTheirRules) {
   using enum raft::Mistake;
@@ -201,9 +203,10 @@ TEST(PapersServers, RejectEachMistakeThatBreaksTheirRules) {
     if (!sim::check_dialect(config, sim::SetMistake{mistake, true, {}}) || beyond.contains(mistake))
       continue;
     const std::string line = "mistake " + std::string(raft::mistake_name(mistake)) + " on\n";
-    const auto directed = kDirected.find(mistake);
+    const auto cases = directed_cases();
+    const auto directed = cases.find(mistake);
     const auto complaint = [&](std::uint64_t seed, const std::string& first) {
-      if (directed == kDirected.end())
+      if (directed == cases.end())
         return complaint_about_seed(seed, raft::Dialect::kFigure2, first);
       const auto& [boots, commands] = directed->second;
       return complaint_about("nodes 3\ndialect figure-2\nset election-tick 100\n" + boots,

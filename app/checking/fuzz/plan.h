@@ -78,7 +78,7 @@ T pick(raft::Rng& rng, std::initializer_list<T> of) {
 }
 
 // The fuzzer's random streams, which are separate from those of the cluster.
-enum class Stream : std::uint64_t {
+enum class Stream : std::uint32_t {
   kPlan = 0xF0220001,
   kTroubles = 0xF0220002,
   kDialect = 0xF0220003

@@ -75,8 +75,7 @@ void draw_options(PanelContext& c, DialogBox& box) {
   };
   if (c.state.dialog.fresh) c.state.console.error.clear();
   // A run keeps its dialect, so only a drawing offers the choice.
-  if (c.state.shown.sets_up())
-    draw_option(c, box, {drawn::kDialectKey.data(), {"etcd", "figure-2"}});
+  if (c.state.shown.sets_up()) draw_option(c, box, {"dialect", {"etcd", "figure-2"}});
   for (const OptionRow& row : rows) draw_option(c, box, row);
   box.paragraph(c.state.console.error, box.type().error);
   box.foot({.no = tr("Close")});
