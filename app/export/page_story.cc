@@ -1,5 +1,6 @@
 #include "app/export/page_story.h"
 
+#include <algorithm>
 #include <iterator>
 #include <set>
 
@@ -49,7 +50,9 @@ json::Object story_json(const story::Outline& outline) {
   // A trimmed step has no scene, and is not counted.
   std::set<std::size_t> steps;
   for (const story::Scene& scene : outline.scenes) steps.insert(scene.step);
+  std::size_t step = 0;  // a late answer belongs to an earlier step, but the count does not go back
   for (const story::Scene& scene : outline.scenes) {
+    step = std::max(step, scene.step);
     json::List text, options;
     for (const lesson::Text& paragraph : scene.text) text.add(styled_json(paragraph));
     for (const story::Option& option : scene.options) {
@@ -60,7 +63,7 @@ json::Object story_json(const story::Outline& outline) {
     scenes.add(json::Object{
         {"answer", scene.kind == story::SceneKind::kAnswer},
         {"question", scene.question},
-        {"place", tr("Step {1} of {2}", std::distance(steps.begin(), steps.upper_bound(scene.step)),
+        {"place", tr("Step {1} of {2}", std::distance(steps.begin(), steps.upper_bound(step)),
                      steps.size())},
         {"moment", scene.at.events},
         {"at", scene.at.at.millis},

@@ -262,6 +262,23 @@ class PageTest(unittest.TestCase):
             self.open(self.run_script("return document.getElementById('link').href"))
             self.assertEqual(self.clock(), stands, act)
 
+    def test_a_reload_keeps_the_slide_of_a_lesson(self):
+        self.open(self.export(case.lesson(self.folder.name), "story.html"))
+        self.browser.find_element("id", "scene-next").click()
+        self.browser.refresh()
+        self.wait("return document.body.dataset.ready === 'true'")
+        assert self.scene() == ["Is n2 up?", "Yes", "No"]
+
+    def test_a_low_window_has_play_and_the_tape_in_sight(self):
+        metrics = {"width": 1366, "height": 650, "deviceScaleFactor": 1, "mobile": False}
+        self.browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", metrics)
+        self.addCleanup(self.browser.execute_cdp_cmd, "Emulation.clearDeviceMetricsOverride", {})
+        self.open(self.page)
+        boxes = self.run_script("return ['ring', 'play', 'tape'].map(id => document.getElementById(id).getBoundingClientRect())")
+        for above, below in zip(boxes, boxes[1:]):
+            self.assertLessEqual(above["bottom"], below["top"])
+        assert boxes[0]["top"] >= 0 and boxes[-1]["bottom"] <= 650, boxes
+
     def test_obeys_the_keyboard(self):
         end = case.state(self.recording, "end")
         self.open(self.page)

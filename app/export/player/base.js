@@ -208,6 +208,13 @@ async function openPage() {
     data, el, make, put, summed, forms, drawShape, drawId, between, prepare,
     still: window.matchMedia('(prefers-reduced-motion: reduce)'),
     theme: () => data.themes[variant],
+    setAddress(fragment) {
+      try {
+        history.replaceState(null, '', fragment);
+      } catch {
+        // A frame without an address of its own has nothing to remember.
+      }
+    },
     // Sets the first theme. `draw` is called when the theme or the window's size changes.
     dress(draw) {
       redraw = draw;

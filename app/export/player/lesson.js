@@ -2,7 +2,7 @@
 // `stage.travel(n)` returns a function that plays some milliseconds of the way there, and returns
 // false at its end.
 /* exported playLesson */
-function playLesson({ data, el, make, put, still }, stage) {
+function playLesson({ data, el, make, put, still, setAddress }, stage) {
   const story = data.story;
   const lesson = { scene: 0, chosen: new Map(), trip: 0 };
   // A text is a string, or a list of spans with their styles.
@@ -101,6 +101,7 @@ function playLesson({ data, el, make, put, still }, stage) {
     const wanted = lesson.scene + (moving && by > 0 ? 0 : by);
     if (wanted < 0 || wanted >= story.scenes.length) return;
     lesson.scene = wanted;
+    setAddress('#slide=' + (wanted + 1));
     lesson.trip++;
     if (by > 0 && !moving) playScene();
     else showScene(true);
@@ -127,6 +128,9 @@ function playLesson({ data, el, make, put, still }, stage) {
     }
     e.preventDefault();
   });
+  // A reload, or a link, opens the slide that the address names.
+  const named = Number(/^#slide=(\d+)$/.exec(location.hash)?.[1] ?? 1);
+  lesson.scene = Math.min(Math.max(named, 1), story.scenes.length) - 1;
   document.body.classList.add('lesson');
   el('lesson').hidden = false;
   put(el('about'), story.goal);

@@ -309,13 +309,7 @@
     el('back').disabled = el('first').disabled = now.moment === 0 && now.at <= data.from;
     el('step').disabled = el('last').disabled = now.moment >= lastMoment && now.at >= data.to;
   }
-  function remember() {
-    try {
-      history.replaceState(null, '', address());
-    } catch (error) {
-      // A frame without an address of its own has nothing to remember.
-    }
-  }
+  const remember = () => page.setAddress(address());
   function go(moment) {
     now.moment = Math.min(Math.max(0, moment), lastMoment);
     now.at = times[now.moment];
