@@ -180,12 +180,15 @@ Result<std::vector<Content>> contents_to(session::Session& session, const presen
   constexpr float kTimerSteps = 8;
   presenting::Stage stage;
   std::vector<Content> contents;
+  const story::Span span = span_to(deck.outline(), press);
   for (const sim::Position& at : way.positions) {
-    RAFT_TRY(play_to(session, span_to(deck.outline(), press), at));
+    RAFT_TRY(play_to(session, span, at));
     contents.push_back(deck.scene().on_the_way(press, session, stage));
     for (picture::Node& node : contents.back().nodes)
       node.timer = std::floor(node.timer * kTimerSteps) / kTimerSteps;
   }
+  // The next way then begins here, and needs no replay of what came before.
+  RAFT_TRY(play_to(session, span, span.to));
   contents.push_back(deck.scene().content(press));
   return contents;
 }
@@ -202,10 +205,16 @@ Result<std::string> class_page_data(session::Session& session, Options options,
   std::vector<picture::Glide> glides(frames.size());
   ShapeBook book(measure, page_themes(options.theme));
   json::List reels, described, sizes;
+  // All ways are planned first, so that the run goes back only once.
+  std::vector<SampledWay> ways(deck.size());
+  for (std::size_t press = 0; press < deck.size(); ++press) {
+    if (progress && !progress(0)) return Error{Code::kUnavailable, "cancelled"};
+    RAFT_TRY_ASSIGN(ways[press], sampled_way_to(session, options, press));
+  }
   for (std::size_t press = 0; press < deck.size(); ++press) {
     if (progress && !progress(press * 1000 / deck.size()))
       return Error{Code::kUnavailable, "cancelled"};
-    RAFT_TRY_ASSIGN(const SampledWay way, sampled_way_to(session, options, press));
+    const SampledWay& way = ways[press];
     RAFT_TRY_ASSIGN(const std::vector<Content> contents, contents_to(session, deck, press, way));
     json::List by_frame;
     for (std::size_t i = 0; i < frames.size(); ++i) {

@@ -10,7 +10,12 @@ Status same_run(const session::Session& session) {
 }
 
 Status approach(session::Session& session, const sim::Position& at, sim::Instant since) {
-  RAFT_TRY(session.seek(session::AtTick{std::min(since, at.at)}));
+  const sim::Instant begin = std::min(since, at.at);
+  // A short way is played, because a seek may pass `at`, and the way back begins at a checkpoint.
+  const sim::Position now = session.position();
+  const bool is_near =
+      !session::is_before(at, now) && now.at <= begin && begin - now.at <= sim::ticks(10);
+  if (!is_near) RAFT_TRY(session.seek(session::AtTick{begin}));
   // The seek may have passed `at`, by running a later command of the same instant.
   if (session::is_before(at, session.position())) RAFT_TRY(session.seek(session::AtPosition{at}));
   while (session.position().events < at.events && session.step_event()) {
