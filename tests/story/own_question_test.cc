@@ -3,6 +3,7 @@
 
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/library.h"
+#include "app/teaching/story/document/close_up_steps.h"
 #include "tests/source_tree.h"
 #include "tests/story/runs.h"
 
@@ -59,6 +60,57 @@ TEST(OwnQuestion, TheRunMustMakeExactlyOneOptionRight) {
   EXPECT_TRUE(written.options[0].right && !written.options[1].right);
 }
 
+// Asks whether n1 leads after what follows the step.
+void ask_after(Document& story, std::size_t step) {
+  OwnQuestion question = opened_question(story, step);
+  question.choose(0, "leader n1");
+  question.choose(1, kNoneOfTheOthers);
+  question.words.question = "Does n1 lead?";
+  ASSERT_TRUE(question.write(story));
+  ASSERT_NE(story.played(), nullptr);
+}
+
+bool has_answer_after_question(const Document& story) {
+  const std::vector<Scene> scenes = outline_of(*story.played()).scenes;
+  const auto asked = std::ranges::find(scenes, SceneKind::kQuestion, &Scene::kind);
+  return asked != scenes.end() && (asked + 1)->kind == SceneKind::kAnswer;
+}
+
+TEST(OwnQuestion, NeitherACloseUpNorATaskComesBeforeItsAnswer) {
+  const session::Session run = run_of(kLostWrite);
+  std::size_t close_ups = 0, tasks = 0;
+  for (std::size_t step = 0; step + 2 < drafted(run).steps(); ++step) {
+    Document story = drafted(run);
+    close_ups += close_look_of(*story.played(), step + 1) ? 1 : 0;
+    ASSERT_NO_FATAL_FAILURE(ask_after(story, step));
+    EXPECT_TRUE(has_answer_after_question(story)) << story.text();
+    const std::vector<Task> offered = tasks_of(*story.played(), step + 1);
+    if (offered.empty() || !story.make_task(step + 1, offered.front())) continue;
+    ++tasks;
+    EXPECT_TRUE(has_answer_after_question(story)) << story.text();
+  }
+  EXPECT_TRUE(close_ups > 0 && tasks > 0) << close_ups << " " << tasks;
+}
+
+TEST(OwnQuestion, TheTeachersSentenceStaysInTheTextAndOnItsSlide) {
+  const session::Session run = run_of(kLostWrite);
+  for (std::size_t step = 0; step + 1 < drafted(run).steps(); ++step) {
+    const std::string old = drafted(run).text_of(step);
+    for (const std::string& text :
+         {std::string("Mine."), old + " Mine.", old + "\nMine.", "Mine.\n" + old}) {
+      Document story = drafted(run);
+      ASSERT_TRUE(story.set_text_of(step, text));
+      ASSERT_NO_FATAL_FAILURE(ask_after(story, step));
+      EXPECT_TRUE(story.text_of(step).contains("Mine.")) << text;
+      std::string shown;
+      for (const Scene& scene : outline_of(*story.played()).scenes) {
+        for (const lesson::Text& paragraph : scene.text) shown += lesson::plain(paragraph);
+      }
+      EXPECT_TRUE(shown.contains("Mine.")) << text;
+    }
+  }
+}
+
 TEST(OwnQuestion, TheTeacherCanDecideWithoutConditions) {
   Document story = drafted(run_of(kLostWrite));
   const std::size_t last = story.steps() - 1;
@@ -105,14 +157,16 @@ TEST(OwnQuestion, ItCanFollowEveryStepReachesTheClassAndCanBeRemoved) {
       ASSERT_TRUE(question.write(story));
       ASSERT_TRUE(story.problems().empty()) << story.problems().front().text;
       std::vector<SceneKind> kinds;
+      std::size_t host = step;  // a close-up after the step takes the question
       for (const Scene& scene : outline_of(*story.played()).scenes) {
         if (scene.title != "Mine?") continue;
         kinds.push_back(scene.kind);
+        host = scene.step;
         EXPECT_EQ(scene.options[0].right, question.is_right(0));
       }
       EXPECT_EQ(kinds, (std::vector{SceneKind::kQuestion, SceneKind::kAnswer}));
-      const auto all = lesson::parts_of<lesson::Predict>(story.played()->lesson.steps[step]);
-      ASSERT_TRUE(story.remove_question(step, all.size() - 1));
+      const auto all = lesson::parts_of<lesson::Predict>(story.played()->lesson.steps[host]);
+      ASSERT_TRUE(story.remove_question(host, all.size() - 1));
       ASSERT_TRUE(story.problems().empty()) << story.problems().front().text;
       // A question may also have taken a sentence from a drafted text.
       EXPECT_EQ(std::count(story.text().begin(), story.text().end(), '`'),

@@ -138,7 +138,10 @@ class Outliner {
     bool has_played = false, has_task = false;
     for (; part < parts.size() && !std::holds_alternative<lesson::Predict>(parts[part]); ++part) {
       if (const auto* focus = std::get_if<lesson::Focus>(&parts[part])) scene.focus = *focus;
-      if (begins_task(parts[part]) && !scene.text.empty() && has_prose_after(part)) {
+      // A slide for the task would stand between a question and its answer, and give that away.
+      const bool is_asked =
+          !answers_.empty() && is_before(played_.parts[step_][part], answers_.back().at);
+      if (begins_task(parts[part]) && !scene.text.empty() && has_prose_after(part) && !is_asked) {
         add_scene(scene, part);
         scene.text.clear();
       }

@@ -9,6 +9,7 @@
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/outline/decision.h"
+#include "app/teaching/story/document/close_up_steps.h"
 #include "app/teaching/story/document/document.h"
 #include "app/teaching/story/document/styled_markdown.h"
 #include "app/teaching/story/questions/task_goal.h"
@@ -101,8 +102,12 @@ Result<std::vector<Proposal>> Document::proposals_after(std::size_t step) {
 Status Document::ask(std::size_t step, const Proposal& proposal) {
   if (lacks_words(proposal))
     return refused(tr("The question and each of its options need a text."));
+  // A prediction follows the step's close-ups, so that no slide comes between it and its answer.
+  const bool predicts = proposal.decided_by.empty() && played() != nullptr;
+  std::size_t host = step;
+  while (predicts && host + 2 < steps() && close_look_of(*played_, host + 1)) ++host;
   // A question about the present goes first, because its block would decide the open ones.
-  const SourceStep& source = source_.steps()[step];
+  const SourceStep& source = source_.steps()[host];
   std::size_t line = source.end;
   while (line > source.heading.end &&
          lesson::trimmed(source_.lines(line - 1, line).front()).empty())
@@ -115,8 +120,8 @@ Status Document::ask(std::size_t step, const Proposal& proposal) {
   for (Option& option : written.options) option.holds = with_escaped_bars(option.holds);
   Lines lines = question_lines(written);
   // If hardly any time passes, the screen may show the answer. The check accepts that only so.
-  if (proposal.decided_by.empty() && played() != nullptr && !written.options[0].holds.empty()) {
-    const Span span = decision_after(*played_, step).span;
+  if (predicts && !written.options[0].holds.empty()) {
+    const Span span = decision_after(*played_, host).span;
     if (span.to.at - span.from.at < sim::ticks(1))
       lines.insert(lines.begin(), {"", "```cover", "nothing", "```"});
   }
