@@ -74,6 +74,34 @@ class StoryTest(CliCase):
         [card] = self.offer(run, "--point", str(number), "--put-back", "6,7")["points"]
         self.assertLessEqual({"put c 1 via n1", "put d 1 via n1"}, set(card["commands"]))
 
+    def test_everything_leaves_out_a_slip_with_its_repair(self):
+        card = self.offer(MESSY, "--everything", "--leave-out", "2,4", "--out", "all.md")["everything"]
+        left_out = [one["command"] for one in card["all_commands"] if one["use"] == "left-out"]
+        self.assertEqual(left_out, ["partition {n5}", "heal", "pause n2", "resume n2"])
+        self.assertEqual(card["sentence"], "8 of your 12 commands, in their order.")
+        text = Path(self.path("all.md")).read_text()
+        self.assertTrue("pause n2" not in text and "put x 2 via n1" in text and "\nheal\n" in text, text)
+        self.ok("lesson", "check", "all.md")
+
+    def test_a_command_that_the_point_needs_stays(self):
+        out = self.path("out.md")
+        self.check(7, "the point disappears", "story", self.write("c.scenario", CRASH), "--point", "1", "--leave-out", "3", "--out", out)
+        self.assertFalse(os.path.exists(out))
+
+    def test_a_read_that_is_put_back_returns(self):
+        self.ok("story", str(ROOT / "tests/faults/story/stale-candidate.scenario"), "--point", "1", "--put-back", "14", "--out", "r.md")
+        self.assertIn("## “get x” returns", Path(self.path("r.md")).read_text(encoding="utf-8"))
+
+    def test_a_leader_that_crashes_twice_has_a_successor(self):
+        cards = self.offer(str(ROOT / "tests/faults/story/crashed-twice.scenario"), "--all")["points"]
+        commands = {card["title"]: card["commands"] for card in cards}
+        self.assertEqual(commands["A new leader keeps a write"].count("crash n2"), 1)
+        self.assertIn("A new leader takes over", commands)
+
+    def test_an_answer_names_no_term_that_its_picture_has_left(self):
+        self.ok("story", str(ROOT / "tests/faults/story/pre-vote.scenario"), "--point", "1,3", "--out", "p.md")
+        self.assertIn("| n5 had a higher term than n1.", Path(self.path("p.md")).read_text(encoding="utf-8"))
+
     def test_each_card_has_as_many_slides_as_its_export(self):
         run = self.write("c.scenario", CRASH)
         first, whole = self.offer(run), self.offer(run, "--all")
@@ -116,6 +144,7 @@ class StoryTest(CliCase):
                                ("such as", "--point", "1,"), ("--lang", "--lang", "fr"),
                                ("either", "--point", "1", "--everything"), ("needs a point", "--put-back", "1"),
                                ("such as", "--point", "1", "--put-back", "1,"), ("no command 4", "--point", "1", "--put-back", "4"),
+                               ("needs a draft", "--leave-out", "1"), ("no command 4", "--everything", "--leave-out", "4"),
                                ("no branch", "--branch", "other")):
             self.check(1, text, "story", self.write("c.scenario", CRASH), "--out", out, *options)
         self.check(1, ".md", "story", MESSY, "--out", self.path("out.pdf"))

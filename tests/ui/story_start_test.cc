@@ -114,6 +114,24 @@ TEST_F(StoryStartScreen, KeysChooseAndPutBackAndAScreenReaderHearsIt) {
   EXPECT_FALSE(plays("heal"));
 }
 
+TEST_F(StoryStartScreen, EachCommandHasACheckboxButThePointKeepsWhatItNeeds) {
+  press({"mode:Story"});
+  const std::string draft = story().start()->chosen().draft.markdown;
+  press({box_of("get x read=local via n1")});
+  EXPECT_TRUE(offer().was_refused());
+  EXPECT_TRUE(offer().last_change().english().contains("the point disappears"));
+  EXPECT_EQ(story().start()->chosen().draft.markdown, draft);
+  press({"points.everything"});
+  const std::string whole = story().start()->chosen().draft.markdown;
+  press({box_of("pause n2")});
+  press({"points.draft"});
+  EXPECT_TRUE(plays("heal") && !plays("pause n2") && !plays("resume n2")) << text();
+  EXPECT_FALSE(h.has("story.add_part"));
+  press({"story.draft"});
+  press({box_of("pause n2")});
+  EXPECT_EQ(story().start()->chosen().draft.markdown, whole);
+}
+
 TEST_F(StoryStartScreen, OneClickAddsASecondPoint) {
   press({"mode:Story"});
   const std::size_t chosen = offer().chosen();

@@ -1,6 +1,7 @@
 // raftarium story: lists the points of a run, and drafts some of them as a lesson.
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <functional>
 #include <memory>
@@ -29,8 +30,14 @@ using story_cards::StoryOffer;
 
 struct StoryOrder {
   std::optional<std::size_t> card{};
-  std::vector<std::size_t> added{}, put_back{};
+  std::vector<std::size_t> added{}, put_back{}, leave_out{};
   story_cards::StoryOfferOptions options{};
+};
+
+struct CommandWish {
+  std::string option{};
+  std::vector<std::size_t> commands{};
+  bool back = true;  // otherwise they are left out
 };
 
 // Reads "2,5" as 1 and 4. Returns none if the option is not given.
@@ -70,6 +77,9 @@ Result<StoryOrder> story_order(const Arguments& arguments) {
   if (arguments.has("--put-back") && !point)
     return usage_error("--put-back needs a point: give --point N");
   RAFT_TRY_ASSIGN(order.put_back, listed_numbers(arguments, "--put-back", "commands"));
+  if (arguments.has("--leave-out") && !order.card)
+    return usage_error("--leave-out needs a draft: give --point N or --everything");
+  RAFT_TRY_ASSIGN(order.leave_out, listed_numbers(arguments, "--leave-out", "commands"));
   if (!out.empty() && !files::names_lesson(out))
     return bad_value("--out", "a name that ends in .md", out);
   order.options = {.file = out, .only_chosen = true};
@@ -168,18 +178,25 @@ Result<Exit> draft_story_card(StoryOffer& offer, OfferRunner& runner, const Stor
                                             : counted(offer.points(), "point")));
   }
   const std::size_t commands = session::Line(offer.original(), offer.original().active).commands();
-  for (const std::size_t command : order.put_back) {
-    if (command < commands) continue;
-    return usage_error("--put-back: there is no command " + std::to_string(command + 1) + ": " +
-                       file + " has " + counted(commands, "command"));
+  const std::array wishes = {CommandWish{"--put-back", order.put_back, true},
+                             CommandWish{"--leave-out", order.leave_out, false}};
+  for (const CommandWish& wish : wishes) {
+    for (const std::size_t command : wish.commands) {
+      if (command < commands) continue;
+      return usage_error(wish.option + ": there is no command " + std::to_string(command + 1) +
+                         ": " + file + " has " + counted(commands, "command"));
+    }
   }
   offer.choose(number);
   for (const std::size_t added : order.added) offer.add(added);
   runner.finish(number);
-  if (offer.put_back(order.put_back)) runner.finish(number);
+  for (const CommandWish& wish : wishes) {
+    if (offer.put_back(wish.commands, wish.back)) runner.finish(number);
+    if (offer.was_refused())
+      return fail(Exit::kFailed, wish.option + ": " + offer.last_change().text());
+  }
   const story_cards::StoryCard& card = offer.chosen_card();
   if (!card.failure.empty()) return fail(Exit::kFile, file + ": " + card.failure.text());
-  if (offer.was_refused()) return fail(Exit::kFailed, "--put-back: " + offer.last_change().text());
   const std::string& out = order.options.file;
   if (!out.empty()) {
     RAFT_TRY(write_text(out, card.draft.markdown, offer.original().disk_images));

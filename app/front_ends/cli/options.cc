@@ -138,6 +138,8 @@ constexpr std::array kStoryOptions = {
     OptionSpec{"--point", "N,N", "choose one point or several, and list the numbered commands"},
     OptionSpec{"--everything", "", "choose the whole run instead of a point"},
     OptionSpec{"--out", "OUT.md", "write the draft (default: of the point that Story preselects)"},
+    OptionSpec{"--leave-out", "N,N",
+               "with --point or --everything: drop the commands with these numbers"},
     OptionSpec{"--put-back", "N,N", "with --point: also keep the commands with these numbers"},
     OptionSpec{"--questions", "N", "give the draft up to N questions; a point keeps its main one"},
     OptionSpec{"--branch", "NAME", "take this branch instead of the active one"},

@@ -94,7 +94,7 @@ void print_chosen_card(const StoryOffer& offer, bool with_strip) {
                  (card.failure.empty() ? " (" + card.slides_text().text() + ")" : ""));
   say(card.sentence);
   if (card.point) say(story::as_sentence(card.strip_title));
-  if (card.point && with_strip) {
+  if (with_strip) {
     print_story_strip(card);
   } else if (card.point) {
     for (const OfferedCommand& command : card.commands) {

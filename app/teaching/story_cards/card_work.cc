@@ -102,6 +102,8 @@ void CardWork::search(const std::function<bool()>& more) {
 
 // Lets the draft play the original run.
 void CardWork::keep_all() {
+  shortened_.script = whole_.script();
+  shortened_.by_chance.clear();
   next_.run = std::make_shared<const session::Recording>(whole_.recording());
   next_.drafted = card_.points();
   list_commands(whole_, std::vector(whole_.script().steps.size(), CommandUse::kKept), next_);
@@ -109,13 +111,22 @@ void CardWork::keep_all() {
   begin_draft();
 }
 
+bool CardWork::has_search_kept(std::size_t command) const {
+  return story::includes_step(shortened_.script->steps, whole_.script().steps[command]);
+}
+
 std::vector<CommandUse> CardWork::uses() const {
-  const std::set<std::size_t>& back = change_ ? change_->put_back : put_back_;
-  const bool complete = shortened_.state == experiment::SearchState::kComplete;
+  // Once the teacher has dropped one of its commands, the search says nothing about the others.
+  const bool complete = shortened_.state == experiment::SearchState::kComplete &&
+                        std::none_of(switched().begin(), switched().end(),
+                                     [this](std::size_t one) { return has_search_kept(one); });
   std::vector<CommandUse> all;
   for (const experiment::Step& step : whole_.script().steps) {
-    if (!story::includes_step(shortened_.script->steps, step)) {
-      all.push_back(back.contains(all.size()) ? CommandUse::kPutBack : CommandUse::kLeftOut);
+    const bool kept = has_search_kept(all.size());
+    if (kept == switched().contains(all.size())) {
+      all.push_back(CommandUse::kLeftOut);
+    } else if (!kept) {
+      all.push_back(CommandUse::kPutBack);
     } else if (shortened_.by_chance.contains(step.given.events)) {
       all.push_back(CommandUse::kByChance);
     } else {
@@ -124,7 +135,7 @@ std::vector<CommandUse> CardWork::uses() const {
   }
   // The search has not tried these one by one.
   for (std::size_t i = 0, place = 0; i < all.size(); ++i) {
-    if (all[i] == CommandUse::kLeftOut || all[i] == CommandUse::kPutBack) continue;
+    if (!has_search_kept(i)) continue;
     if (experiment::given_together(shortened_.script->steps, place++).size() > 1 &&
         all[i] == CommandUse::kNeeded)
       all[i] = CommandUse::kNeededTogether;
@@ -135,9 +146,13 @@ std::vector<CommandUse> CardWork::uses() const {
 experiment::Script CardWork::script_with_seed(std::uint64_t seed) const {
   experiment::Script script = *shortened_.script;
   script.config.seed = seed;
+  script.original = false;
   if (!change_) return script;
-  for (const std::size_t number : change_->put_back)
-    script.steps.push_back(whole_.script().steps[number]);
+  for (const std::size_t number : switched()) {
+    const experiment::Step& step = whole_.script().steps[number];
+    const auto is_it = [&step](const experiment::Step& one) { return one.given == step.given; };
+    if (std::erase_if(script.steps, is_it) == 0) script.steps.push_back(step);
+  }
   std::sort(script.steps.begin(), script.steps.end(),
             [](const auto& a, const auto& b) { return a.given.events < b.given.events; });
   return script;
@@ -164,7 +179,7 @@ void CardWork::play_short_run(const std::function<bool()>& more) {
 void CardWork::take_short_run(story::ShortRun run) {
   next_.drafted = std::move(run.points);
   next_.run = std::make_shared<const session::Recording>(std::move(run.recording));
-  next_.sentence = sentences_of(next_.drafted);
+  if (next_.point) next_.sentence = sentences_of(next_.drafted);
   next_.complete = shortened_.state == experiment::SearchState::kComplete;
   next_.depends_on_timing = shortened_.depends_on_timing;
   list_commands(whole_, uses(), next_);
@@ -244,10 +259,10 @@ Status CardWork::count_slides() {
   }
   next_.deck = std::make_shared<const presenting::Deck>(std::move(deck));
   next_.state = StoryCard::State::kWhole;
-  if (!next_.point) word_everything(next_);
+  if (!next_.point) word_everything(next_, whole_.script().steps.size());
   if (change_) {
     last_change_ = change_words(change_->commands, change_->back, card_, next_);
-    put_back_ = std::exchange(change_, std::nullopt)->put_back;
+    switched_ = std::exchange(change_, std::nullopt)->switched;
   }
   card_ = next_;
   stage_ = Stage::kDone;
@@ -257,8 +272,26 @@ Status CardWork::count_slides() {
 
 std::vector<std::size_t> CardWork::commands_put_back() const {
   std::vector<std::size_t> all = to_put_back_;
-  const std::set<std::size_t>& back = change_ ? change_->put_back : put_back_;
-  all.insert(all.end(), back.begin(), back.end());
+  for (const std::size_t command : switched()) {
+    if (!has_search_kept(command)) all.push_back(command);
+  }
+  return all;
+}
+
+// The search leaves out the commands of a moment together, so they return together. Any other
+// command goes with the repairs that would have nothing to repair.
+std::set<std::size_t> CardWork::taken_along(std::size_t command) const {
+  const experiment::Steps& steps = whole_.script().steps;
+  std::set<std::size_t> all{command};
+  if (!has_search_kept(command)) {
+    for (const std::size_t other : experiment::given_together(steps, command)) {
+      if (!has_search_kept(other)) all.insert(other);
+    }
+    return all;
+  }
+  for (std::size_t later = command + 1; later < steps.size(); ++later) {
+    if (experiment::faults_repaired_by(steps, later) == std::vector{command}) all.insert(later);
+  }
   return all;
 }
 
@@ -267,25 +300,25 @@ bool CardWork::put_back(const std::vector<std::size_t>& commands, bool back) {
   std::set<std::size_t> named;
   for (const std::size_t number : commands) {
     if (number >= whole_.script().steps.size()) continue;
-    const auto together = experiment::given_together(whole_.script().steps, number);
-    named.insert(together.begin(), together.end());
+    named.merge(taken_along(number));
   }
   const auto is_named = [&named](const OfferedCommand& one) { return named.contains(one.number); };
   std::vector<OfferedCommand> moved;
   for (const CommandBox& box : card_.strip) {
-    if (box.use == (back ? CommandUse::kLeftOut : CommandUse::kPutBack) &&
+    if ((box.use == CommandUse::kLeftOut) == back &&
         std::any_of(box.commands.begin(), box.commands.end(), is_named))
       moved.insert(moved.end(), box.commands.begin(), box.commands.end());
   }
   if (moved.empty()) return false;
-  change_ = Change{back, listed_commands(moved), put_back_};
+  change_ = Change{back, listed_commands(moved), switched_};
   for (const OfferedCommand& command : moved) {
-    if (change_->put_back.erase(command.number) == 0) change_->put_back.insert(command.number);
+    if (change_->switched.erase(command.number) == 0) change_->switched.insert(command.number);
   }
   plan_tries();
   last_change_ = {};
   refused_ = false;
   stage_ = Stage::kShortRun;
+  if (!card_.point && switched().empty()) keep_all();
   return true;
 }
 
@@ -296,8 +329,12 @@ void CardWork::plan_tries() {
   constexpr std::uint64_t kOtherSeeds = 24;
   const std::uint64_t own = whole_.recording().config.seed, found = shortened_.script->config.seed;
   tries_.clear();
+  if (!card_.point) {
+    tries_.emplace_back(own, kSameNodes);
+    return;
+  }
   for (const auto likeness : {kSameNodes, kAnyWinner, kSameOutcome}) {
-    if (own != found && !change_->put_back.empty()) tries_.emplace_back(own, likeness);
+    if (own != found && !switched().empty()) tries_.emplace_back(own, likeness);
     tries_.emplace_back(found, likeness);
   }
   for (std::uint64_t other = 1; other <= kOtherSeeds; ++other)
@@ -308,6 +345,7 @@ void CardWork::refuse(words::Phrase why) {
   last_change_ = std::move(why);
   refused_ = true;
   change_.reset();
+  next_ = card_;
   stage_ = Stage::kDone;
 }
 

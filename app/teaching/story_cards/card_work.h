@@ -47,13 +47,16 @@ class CardWork {
   struct Change {
     bool back = true;
     words::Phrase commands{};
-    std::set<std::size_t> put_back{};  // all of them, if it succeeds
+    std::set<std::size_t> switched{};  // switched_, if it succeeds
   };
 
   Status work(const std::function<bool()>& more);
   void keep_all();
   void search(const std::function<bool()>& more);
+  const std::set<std::size_t>& switched() const { return change_ ? change_->switched : switched_; }
+  bool has_search_kept(std::size_t command) const;
   std::vector<CommandUse> uses() const;
+  std::set<std::size_t> taken_along(std::size_t command) const;
   experiment::Script script_with_seed(std::uint64_t seed) const;
   void play_short_run(const std::function<bool()>& more);
   void take_short_run(story::ShortRun run);
@@ -79,7 +82,8 @@ class CardWork {
   std::unique_ptr<story::DraftWork> drafting_;
   story::BlameSearches blames_;  // about next_.run
   std::unique_ptr<story::Played> played_;
-  std::set<std::size_t> put_back_;
+  // The commands for which the teacher has overruled `shortened_`, in either direction.
+  std::set<std::size_t> switched_;
   std::vector<std::size_t> to_put_back_;
   std::optional<Change> change_;
   words::Phrase last_change_;

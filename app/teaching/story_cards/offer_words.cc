@@ -98,9 +98,12 @@ Phrase sentences_of(const std::vector<story::Point>& points) {
   return all;
 }
 
-void word_everything(StoryCard& card) {
+void word_everything(StoryCard& card, std::size_t all) {
   const std::vector<story::Span> skipped = skipped_by(card.draft);
-  const std::size_t all = card.commands.size();
+  if (skipped.empty() && card.commands.size() < all) {
+    card.sentence = phrase("{1} of your {2} commands, in their order.", card.commands.size(), all);
+    return;
+  }
   if (skipped.empty()) {
     card.sentence = all < 2 ? phrase("The whole run, as you played it.")
                             : phrase("All {1} commands, as you gave them.", all);
@@ -125,7 +128,8 @@ void word_whole_strip(StoryCard& card, bool stopped) {
   card.strip_title = card.point ? phrase("The draft keeps all your commands")
                                 : phrase("The draft plays your whole run");
   if (!card.point) {
-    card.strip_text = phrase("A command that changed nothing gets no slide.");
+    card.strip_text = phrase("Click a command to leave it out.");
+    card.notes.clear();
     return;
   }
   card.notes = {stopped ? phrase("The search stopped early, so fewer commands may be enough.")
@@ -144,8 +148,12 @@ void word_short_strip(StoryCard& card, const session::Recording& original,
   card.strip_text = {};
   if (card.commands.size() < line.commands())
     card.strip_text = phrase("The dashed ones are left out: a replay without them still shows it.");
+  if (!card.point) {
+    card.strip_title = phrase("The draft replays your run without the dashed commands");
+    card.strip_text = phrase("What follows them may go differently.");
+  }
   card.notes.clear();
-  if (!card.complete)
+  if (card.point && !card.complete)
     card.notes.push_back(phrase("The search stopped early, so fewer commands may be enough."));
   for (const story::LostMark& one : lost) {
     const Phrase text = offer_quote(one.mark.text);
@@ -177,6 +185,7 @@ Phrase listed_commands(const std::vector<OfferedCommand>& commands) {
 Phrase change_words(const Phrase& commands, bool back, const StoryCard& before,
                     const StoryCard& after) {
   Phrase rest = slide_change_words(before.slides, after.slides);
+  if (!after.point) return rest;
   if (before.sentence == after.sentence) {
     return back ? phrase("With {1} back, the point stays the same. {2}", commands, rest)
                 : phrase("Without {1}, the point stays the same. {2}", commands, rest);

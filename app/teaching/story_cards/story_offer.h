@@ -134,10 +134,11 @@ class StoryOffer {
   // True if the chosen card is whole or has failed, and no Put back is being replayed.
   bool is_chosen_ready() const;
 
-  // Puts commands back into the chosen card, or leaves them out again. They are named by
-  // OfferedCommand::number, and each takes the rest of its box and of its moment along. go_on()
-  // replays the run. If the point disappears, the card stays as it is. Returns false if nothing
-  // will be replayed: the card is not ready, or no such command is left out (or put back).
+  // Puts commands back into the chosen card, or leaves them out. They are named by
+  // OfferedCommand::number. Each takes the rest of its box along, and its repair or the rest of its
+  // moment. go_on() replays the run. If the point disappears, the card stays as it is. Returns
+  // false if nothing will be replayed: the card is not ready, or the commands are as wanted
+  // already.
   bool put_back(const std::vector<std::size_t>& commands, bool back = true);
   // Says what the chosen card's latest put_back() has changed, or why it was refused. Its first
   // argument holds the commands. It may be empty.

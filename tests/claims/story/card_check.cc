@@ -21,11 +21,15 @@ bool shows_point(const KnownRun& run, const story::Point& point, bool clearly) {
 }
 
 bool shows_cards_point(const KnownRun& run, const StoryCard& card) {
-  if (std::ranges::count(card.commands, story_cards::CommandUse::kPutBack,
-                         &story_cards::OfferedCommand::use) == 0)
+  // A finished search calls a command only "in the draft" after the teacher has dropped another.
+  const auto is_overruled = [&card](const story_cards::OfferedCommand& one) {
+    return one.use == story_cards::CommandUse::kPutBack ||
+           (card.complete && one.use == story_cards::CommandUse::kKept);
+  };
+  if (std::ranges::none_of(card.commands, is_overruled))
     return std::ranges::all_of(card.points(),
                                [&](const auto& one) { return shows_point(run, one); });
-  // A command that is put back may change all but the kind and the node.
+  // A command that the teacher puts back or drops may change all but the kind and the node.
   return std::ranges::equal(card.points(), card.drafted, [&](const auto& one, const auto& now) {
     return one.kind == now.kind && one.node == now.node && shows_point(run, now);
   });

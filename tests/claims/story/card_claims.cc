@@ -60,10 +60,11 @@ void add_heading_claims(CardBook& book) {
   });
   book.claim("Draft {1} slides",
              [](const Said& said, CardReading& r) { return said.number(1) == r.card->slides; });
-  // slips_test.cc has a test for the first. The errors are no part of a card that has a draft.
+  // The errors are no part of a card that has a draft.
   book.states_nothing(
-      {"A command that changed nothing gets no slide.", "Your run, without choosing a point.",
-       "{1} + {2}", "Draft the slides", "There is no draft: {1}",
+      {"Click a command to leave it out.", "What follows them may go differently.",
+       "Your run, without choosing a point.", "{1} + {2}", "Draft the slides",
+       "There is no draft: {1}",
        "A lesson plays with the built-in core, so this run cannot become one",
        "A story has at most {1} events, and this run has more. Record a shorter one"});
 }
@@ -84,12 +85,22 @@ void add_strip_claims(CardBook& book) {
   const auto is_whole = [](const Said&, CardReading& r) {
     return r.drafted->recording().main == r.original->recording().main;
   };
-  for (const char* key : {"Everything, in order", "The whole run, as you played it.",
-                          "The draft plays your whole run", "The draft keeps all your commands"})
+  for (const char* key : {"The whole run, as you played it.", "The draft plays your whole run",
+                          "The draft keeps all your commands"})
     book.claim(key, is_whole);
+  book.claim("Everything, in order", [](const Said&, CardReading& r) { return !r.card->point; });
   book.claim("All {1} commands, as you gave them.", [=](const Said& said, CardReading& r) {
     return is_whole(said, r) && said.number(1) == r.original->commands().size();
   });
+  book.claim("{1} of your {2} commands, in their order.", [](const Said& said, CardReading& r) {
+    return said.number(1) == r.drafted->commands().size() &&
+           said.number(2) == r.original->commands().size();
+  });
+  book.claim("The draft replays your run without the dashed commands",
+             [](const Said&, CardReading& r) {
+               return r.drafted->commands().size() == r.card->commands.size() &&
+                      r.card->commands.size() < r.original->commands().size();
+             });
   book.claim("The run is too long for one deck. The slides show {1} of your {2} commands.",
              [](const Said& said, CardReading& r) {
                const auto is_shown = [&](const KnownRun::Given& one) {

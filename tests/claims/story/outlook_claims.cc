@@ -22,7 +22,7 @@ void add_ability_claims(StoryBook& book) {
   book.claim("New entries have to wait, because {1}.", [](const Said&, Reading& r) {
     return !trial::commits(r.run->cluster(r.now()), r.writer(), kWithoutWaiting);
   });
-  book.claim("A commit may be late or fail, because {1}.",
+  book.claim("A commit may be late, because {1}.",
              [](const Said&, Reading& r) { return r.reaches_majority(r.writer(), r.now()); });
   book.claim("A majority can talk, so it can elect a leader.",
              [](const Said&, Reading& r) { return r.run->can_elect(r.now()); });

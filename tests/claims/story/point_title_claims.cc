@@ -55,8 +55,8 @@ std::vector<WordsOfKind> words_of_elections() {
        {"A node deposes a healthy leader", "deposed leader", "a node that hears no leader"},
        {"A higher term deposes even a healthy leader"},
        {"What happens when one node misses the heartbeats of a healthy leader?",
-        "A node that hears no leader raises its term. That costs a needless election, which "
-        "pre-vote with check-quorum would prevent."}},
+        "A node that hears no leader raises its term, which costs a needless election. "
+        "With pre-vote, a node that is cut off keeps its term."}},
       {kPreVote,
        {"Pre-vote protects the leader", "failed pre-vote", "pre-vote"},
        {"With pre-vote, a node that cannot win disturbs nobody"},
@@ -99,7 +99,7 @@ std::vector<WordsOfKind> words_of_logs() {
         "has missed when it is back."}},
       {kNoMajority,
        {"No majority, no commit", "lost majority", "a lost majority"},
-       {"Nothing is decided without a majority"},
+       {"Only a majority can commit or elect"},
        {"How many nodes does the cluster need to work?",
         "A minority can neither commit nor elect. It waits, and so it never contradicts the other "
         "nodes."}},

@@ -79,6 +79,10 @@ void add_reunion_claims(StoryBook& book) {
   option(book, "It stays leader",
          [](auto& before, auto& after) { return after.leads() && after.term == before.term; });
   option(book, "It steps down", [](auto&, auto& after) { return !after.leads(); });
+  book.claim("{1} had a higher term than {2}.", [](const Said& said, Reading& r) {
+    return r.run->node(said.node(1), r.from.events).term >
+           r.run->node(said.node(2), r.from.events).term;
+  });
   book.claim("{1} was in term {2}, and {3} in term {4}.", [](const Said& said, Reading& r) {
     return r.run->node(said.node(1), r.from.events).term == said.number(2) &&
            r.run->node(said.node(3), r.from.events).term == said.number(4);

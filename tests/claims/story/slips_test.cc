@@ -78,10 +78,11 @@ std::string commands_on(const StoryCard& card) {
   return all + "\n";
 }
 
-// Puts back the first command that is left out, and leaves it out again.
+// Puts back the first command that is left out, and leaves it out again. Then it tries to leave out
+// a needed one.
 std::string false_claims_of_clicks(CardJudge& judge, StoryOffer& offer, const KnownRun& original) {
   std::string found;
-  for (const CommandUse use : {CommandUse::kLeftOut, CommandUse::kPutBack}) {
+  for (const CommandUse use : {CommandUse::kLeftOut, CommandUse::kPutBack, CommandUse::kNeeded}) {
     const std::vector<story_cards::CommandBox>& strip = offer.card(offer.chosen()).strip;
     const auto box = std::ranges::find(strip, use, &story_cards::CommandBox::use);
     if (box != strip.end())

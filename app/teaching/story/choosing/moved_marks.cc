@@ -47,8 +47,10 @@ const experiment::Step* step_of_mark(const session::Mark& mark, const experiment
   return nullptr;
 }
 
-// Returns the point that has begun last before the mark, or else the one that begins first.
-const Point& point_near(const session::Mark& mark, const std::vector<Point>& points) {
+// Returns the point that has begun last before the mark, or else the one that begins first. Without
+// points, it returns one that is over when the run begins.
+Point point_near(const session::Mark& mark, const std::vector<Point>& points) {
+  if (points.empty()) return {};
   const auto distance = [&mark](const Point& one) {
     const bool is_ahead = one.begins.events > mark.at.events;
     return std::pair(is_ahead, is_ahead ? one.begins.events : mark.at.events - one.begins.events);
@@ -85,7 +87,7 @@ SortedMarks sort_marks(const std::vector<session::Mark>& marks, const experiment
   SortedMarks sorted;
   for (const session::Mark& mark : marks) {
     if (mark.kind == session::MarkKind::kExpectation || session::is_from_campaign(mark)) continue;
-    const Point& point = point_near(mark, points);
+    const Point point = point_near(mark, points);
     const experiment::Step* step = step_of_mark(mark, all, kept, point);
     const bool lags = point.kind == PointKind::kCatchUp || point.kind == PointKind::kSnapshot ||
                       point.kind == PointKind::kRefusedCandidate;

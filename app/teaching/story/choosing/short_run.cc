@@ -60,7 +60,11 @@ ShortRunPlayer::ShortRunPlayer(const WholeRun& whole, const std::vector<Point>& 
       marks_(sort_marks(session::Line(whole.recording(), whole.recording().active).marks(),
                         whole.script().steps, steps_, points)),
       watcher_(same_points(points, likeness, &found_)) {
-  script.end.at = std::max(script.end.at, whole.script().end.at + sim::ticks(1));
+  if (points.empty()) {
+    point_seen_ = experiment::Seen::kYes;
+  } else {
+    script.end.at = std::max(script.end.at, whole.script().end.at + sim::ticks(1));
+  }
   if (auto started = experiment::Replay::start(std::move(script), *this))
     replay_ = *std::move(started);
 }
@@ -78,6 +82,7 @@ experiment::Seen ShortRunPlayer::look(experiment::Replay& replay) {
   session::Session& session = replay.session();
   const sim::Position now = session.position();
   instants_.resize(static_cast<std::size_t>(now.events), now.at);
+  if (wanted_.empty()) return Seen::kNotYet;
   if (point_seen_ == Seen::kNotYet) point_seen_ = watcher_->look(replay);
   if (point_seen_ != Seen::kYes) return point_seen_;
 
@@ -104,7 +109,7 @@ const experiment::Step* ShortRunPlayer::impossible() const {
 }
 
 std::optional<ShortRun> ShortRunPlayer::take() {
-  if (!replay_ || !replay_->finish() || found_.empty()) return std::nullopt;
+  if (!replay_ || !replay_->finish() || found_.size() < wanted_.size()) return std::nullopt;
   const session::Recording& original = whole_.recording();
   session::Session& session = replay_->session();
   session.set_about(original.title, original.author);

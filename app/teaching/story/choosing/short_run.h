@@ -46,7 +46,7 @@ struct ShortRun {
 };
 
 // Plays a script until the points have happened, the last command and mark have come, and the
-// cluster has settled.
+// cluster has settled. Without points, it plays to the script's end.
 class ShortRunPlayer : private experiment::Outcome {
  public:
   // `whole` is played, and must outlive this object. `points` are as in that run.

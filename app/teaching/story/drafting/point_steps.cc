@@ -6,6 +6,7 @@
 
 #include "app/explaining/step/message_fields.h"
 #include "app/teaching/story/played/moving.h"
+#include "app/teaching/story/points/finding.h"
 #include "app/teaching/story/telling/close_up_words.h"
 
 namespace story {
@@ -172,13 +173,20 @@ class PointThread {
                     std::count(by_chance_.begin(), by_chance_.end(), one.at.events) == 0;
            });
   }
+  // A request that follows the points is there only because the teacher wants it.
+  bool follows_the_points(const Headline& answer) const {
+    const sim::Position ends = last_to_end(points_).ends;
+    return is_before(ends, answer.at) &&
+           has_headline({.span = {ends, answer.at}},
+                        [](const Headline& one) { return one.is<sim::Request>(); });
+  }
   // A client that gives up much later adds nothing.
   bool answers_a_user(const Burst& burst) const {
     return !has_command(burst) && has_headline(burst, [this](const Headline& one) {
       const auto* ending = std::get_if<sim::Ending>(&one.fact.detail);
       const auto is_about_it = [&one](const Point& point) { return point.request == one.request; };
       return ending != nullptr && ending->outcome == sim::Outcome::kOk &&
-             std::any_of(points_.begin(), points_.end(), is_about_it);
+             (std::any_of(points_.begin(), points_.end(), is_about_it) || follows_the_points(one));
     });
   }
 

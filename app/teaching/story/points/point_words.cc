@@ -65,8 +65,8 @@ constexpr UsualPointWords kUsualPointWords[] = {
      tr_later("deposed leader"), tr_later("a node that hears no leader"),
      tr_later("What happens when one node misses the heartbeats of a healthy leader?"),
      tr_later("A higher term deposes even a healthy leader"),
-     tr_later("A node that hears no leader raises its term. That costs a needless election, "
-              "which pre-vote with check-quorum would prevent.")},
+     tr_later("A node that hears no leader raises its term, which costs a needless election. "
+              "With pre-vote, a node that is cut off keeps its term.")},
     {PointKind::kPreVote, tr_later("Pre-vote protects the leader"),
 
      tr_later("failed pre-vote"), tr_later("pre-vote"), tr_later("What does pre-vote change?"),
@@ -109,7 +109,7 @@ constexpr UsualPointWords kUsualPointWords[] = {
 
      tr_later("lost majority"), tr_later("a lost majority"),
      tr_later("How many nodes does the cluster need to work?"),
-     tr_later("Nothing is decided without a majority"),
+     tr_later("Only a majority can commit or elect"),
      tr_later("A minority can neither commit nor elect. It waits, and so it never "
               "contradicts the other nodes.")},
     {PointKind::kCatchUp, tr_later("A follower catches up"),

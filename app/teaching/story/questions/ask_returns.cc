@@ -95,8 +95,10 @@ void ask_if_the_leader_stays(Asker& asker, const sim::NodeView& leader,
   const std::string stays = "leader " + node_name(leader.id) + " and term " + node_name(leader.id) +
                             " = " + std::to_string(leader.term.value);
   const bool higher = other.term > leader.term;
-  const Phrase terms = phrase("{1} was in term {2}, and {3} in term {4}.", other.id, other.term,
-                              leader.id, leader.term);
+  // A node that is ahead may raise its term again before the answer is shown.
+  const Phrase terms = higher ? phrase("{1} had a higher term than {2}.", other.id, leader.id)
+                              : phrase("{1} was in term {2}, and {3} in term {4}.", other.id,
+                                       other.term, leader.id, leader.term);
   const Phrase keeps =
       other.role == sim::RoleName::kLeader
           ? phrase(

@@ -152,7 +152,7 @@ Phrase hindrance_words(const Moment& now, const sim::NodeView& leader) {
   const Phrase obstacle = delay_words(now, outlook);
   if (obstacle.empty() || outlook.obstacle.kind >= analysis::Obstacle::Kind::kCut) return {};
   if (outlook.flow == analysis::Flow::kUncertain)
-    return phrase("A commit may be late or fail, because {1}.", obstacle);
+    return phrase("A commit may be late, because {1}.", obstacle);
   return outlook.flow == analysis::Flow::kStalled
              ? phrase("New entries have to wait, because {1}.", obstacle)
              : phrase("{1} cannot commit new entries, because {2}.", leader.id, obstacle);

@@ -8,6 +8,7 @@
 #include "app/front_ends/window/features/story/storytelling.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/widgets/keys.h"
+#include "app/simulation/session/line.h"
 
 namespace ui {
 namespace {
@@ -16,7 +17,10 @@ std::shared_ptr<StorySource> source_of_draft(const StoryStart& start, const stor
   const story_cards::StoryCard& card = start.chosen();
   const session::Recording& whole = start.offer().original();
   const std::optional<session::DigestMark>& tip = whole.branch(whole.active).end;
-  if (!card.point || played == nullptr || !tip) return nullptr;
+  // The story of everything has the run itself, unless the teacher has left a command out.
+  const bool is_whole =
+      !card.point && card.commands.size() == session::Line(whole, whole.active).commands();
+  if (is_whole || played == nullptr || !tip) return nullptr;
   // A shortened run keeps the waits, so its instants are those of the whole run.
   const sim::Position end = played->parts.back().back();
   story::Seam seam{.drafted = tip->at};

@@ -198,9 +198,9 @@ class CommandStrip {
   Touch touch_box(std::size_t place, const scene::Box& box) {
     using What = in_story::AtStart::What;
     const CommandBox& one = strip_[place];
-    const bool out = one.use == CommandUse::kLeftOut, free = out || one.use == CommandUse::kPutBack;
+    const bool out = one.use == CommandUse::kLeftOut;
     const std::string name = put_back_widget(place);
-    const Touch touch = s_.touch(name, box, free && start_.offer().is_chosen_ready(), free);
+    const Touch touch = s_.touch(name, box, start_.offer().is_chosen_ready(), true);
     if (touch.hovered) s_.tip(name, touch, {box_in_words(one)});
     if (touch.clicked)
       c_.out.emplace_back(
@@ -211,21 +211,16 @@ class CommandStrip {
   void draw_use(CommandUse use, const scene::Box& sign) {
     const scene::Theme& t = s_.t();
     scene::Style style = label_style();
-    float x = sign.right() + 8;
     if (use == CommandUse::kLeftOut) {
       s_.list().rect(sign, 4, s_.pen().stroked(t.control, 1).with_fill(t.sunken));
-    } else if (use == CommandUse::kPutBack) {
+    } else {
       s_.list().rect(sign, 4, {.fill = t.accent});
       scene::draw_icon(s_.pen(), scene::Icon::kCheck, sign.x + 8, sign.y + 8, t.on_accent, 0.8F);
-      style.color = t.warn;
-    } else if (use == CommandUse::kNeeded || use == CommandUse::kNeededTogether) {
-      scene::draw_icon(s_.pen(), scene::Icon::kCheck, sign.x + 7, sign.y + 8, t.ink2, 0.8F);
-      style = bold(colored(style, t.ink));
-      x -= 5;
-    } else {
-      x = sign.x;
     }
-    s_.list().text(x, sign.y + 13, story_cards::label_of(use).text(), style);
+    if (use == CommandUse::kPutBack) style.color = t.warn;
+    if (use == CommandUse::kNeeded || use == CommandUse::kNeededTogether)
+      style = bold(colored(style, t.ink));
+    s_.list().text(sign.right() + 8, sign.y + 13, story_cards::label_of(use).text(), style);
   }
 
   // A cubic Bézier curve that leaves the box downwards, and meets the dot from above.
