@@ -83,6 +83,18 @@ class StoryTest(CliCase):
         self.assertTrue("pause n2" not in text and "put x 2 via n1" in text and "\nheal\n" in text, text)
         self.ok("lesson", "check", "all.md")
 
+    def test_a_later_caption_stays_with_a_warning(self):
+        run = self.write("c.scenario", 'campaign n1\ntick 5\nput x 1\ntick 40\nsay "n1 still leads"\ntick 2\n')
+        card = self.offer(run, "--everything", "--leave-out", "2", "--out", "c.md")["everything"]
+        self.assertEqual(card["notes"], ["Check your captions and bookmarks from tick 5 on: they may no longer fit."])
+        self.assertIn("n1 still leads", Path(self.path("c.md")).read_text(encoding="utf-8"))
+
+    def test_a_long_run_counts_the_shown_commands_of_its_replay(self):
+        run = self.write("long.scenario", "campaign n1\ntick 5\n" + "crash n2\ntick 12\nrestart n2\ntick 12\n" * 40)
+        card = self.offer(run, "--everything", "--leave-out", "1", "--out", "l.md")["everything"]
+        shown = int(re.search(r"show (\d+) of your 81", card["sentence"])[1])
+        self.assertLessEqual(shown, 40)
+
     def test_a_command_that_the_point_needs_stays(self):
         out = self.path("out.md")
         self.check(7, "the point disappears", "story", self.write("c.scenario", CRASH), "--point", "1", "--leave-out", "3", "--out", out)

@@ -115,11 +115,17 @@ bool CardWork::has_search_kept(std::size_t command) const {
   return story::includes_step(shortened_.script->steps, whole_.script().steps[command]);
 }
 
+const experiment::Step* CardWork::first_dropped() const {
+  for (const std::size_t command : switched()) {
+    if (has_search_kept(command)) return &whole_.script().steps[command];
+  }
+  return nullptr;
+}
+
 std::vector<CommandUse> CardWork::uses() const {
   // Once the teacher has dropped one of its commands, the search says nothing about the others.
-  const bool complete = shortened_.state == experiment::SearchState::kComplete &&
-                        std::none_of(switched().begin(), switched().end(),
-                                     [this](std::size_t one) { return has_search_kept(one); });
+  const bool complete =
+      shortened_.state == experiment::SearchState::kComplete && first_dropped() == nullptr;
   std::vector<CommandUse> all;
   for (const experiment::Step& step : whole_.script().steps) {
     const bool kept = has_search_kept(all.size());
@@ -184,6 +190,10 @@ void CardWork::take_short_run(story::ShortRun run) {
   next_.depends_on_timing = shortened_.depends_on_timing;
   list_commands(whole_, uses(), next_);
   word_short_strip(next_, whole_.recording(), run.lost_marks);
+  if (const experiment::Step* dropped = first_dropped()) {
+    const words::Phrase warning = outdated_marks_words(*next_.run, dropped->given.at);
+    if (!warning.empty()) next_.notes.push_back(warning);
+  }
   for (const OfferedCommand& one : next_.commands) {
     const experiment::Step& given = whole_.script().steps[one.number];
     const auto keeps_disk = [&](const experiment::Step& step) {

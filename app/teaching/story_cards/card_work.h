@@ -55,6 +55,8 @@ class CardWork {
   void search(const std::function<bool()>& more);
   const std::set<std::size_t>& switched() const { return change_ ? change_->switched : switched_; }
   bool has_search_kept(std::size_t command) const;
+  // Returns the first command that the search has kept and the teacher has dropped, or null.
+  const experiment::Step* first_dropped() const;
   std::vector<CommandUse> uses() const;
   std::set<std::size_t> taken_along(std::size_t command) const;
   experiment::Script script_with_seed(std::uint64_t seed) const;

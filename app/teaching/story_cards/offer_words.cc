@@ -109,14 +109,16 @@ void word_everything(StoryCard& card, std::size_t all) {
                             : phrase("All {1} commands, as you gave them.", all);
     return;
   }
-  const auto is_shown = [&skipped](const OfferedCommand& one) {
-    return std::none_of(skipped.begin(), skipped.end(), [&one](const story::Span& span) {
-      return span.from.events <= one.at.events && one.at.events < span.to.events;
-    });
-  };
-  card.sentence =
-      phrase("The run is too long for one deck. The slides show {1} of your {2} commands.",
-             std::count_if(card.commands.begin(), card.commands.end(), is_shown), all);
+  const session::Line run(*card.run, card.run->active);
+  std::size_t shown = 0;
+  for (std::size_t i = 0; i < run.commands(); ++i) {
+    const auto skips_it = [at = run.command(i).at](const story::Span& span) {
+      return span.from.events <= at.events && at.events < span.to.events;
+    };
+    shown += std::none_of(skipped.begin(), skipped.end(), skips_it) ? 1 : 0;
+  }
+  card.sentence = phrase(
+      "The run is too long for one deck. The slides show {1} of your {2} commands.", shown, all);
   card.strip_title = phrase("The slides show a part of your run");
   for (const story::Span& span : skipped) {
     card.notes.push_back(phrase("The slides leave out the ticks {1} to {2}.",
@@ -169,6 +171,15 @@ void word_short_strip(StoryCard& card, const session::Recording& original,
   }
   if (card.depends_on_timing)
     card.notes.push_back(phrase("This point also depends on timing: not every seed shows it."));
+}
+
+Phrase outdated_marks_words(const session::Recording& run, sim::Instant dropped) {
+  const auto follows = [dropped](const session::Mark& mark) {
+    return mark.kind != session::MarkKind::kExpectation && mark.at.at >= dropped;
+  };
+  if (std::none_of(run.main.marks.begin(), run.main.marks.end(), follows)) return {};
+  return phrase("Check your captions and bookmarks from tick {1} on: they may no longer fit.",
+                dropped.millis / 1000);
 }
 
 Phrase kept_disk_words(const OfferedCommand& crash) {

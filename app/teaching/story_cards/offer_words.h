@@ -31,5 +31,7 @@ words::Phrase refusal_words(const words::Phrase& commands, bool back,
 words::Phrase no_draft_words(const Error& error);
 // `crash` has lost a disk only in the original run.
 words::Phrase kept_disk_words(const OfferedCommand& crash);
+// Warns of the marks that follow a command which the teacher has dropped. Empty if there are none.
+words::Phrase outdated_marks_words(const session::Recording& run, sim::Instant dropped);
 
 }  // namespace story_cards

@@ -62,9 +62,10 @@ void add_heading_claims(CardBook& book) {
              [](const Said& said, CardReading& r) { return said.number(1) == r.card->slides; });
   // The errors are no part of a card that has a draft.
   book.states_nothing(
-      {"Click a command to leave it out.", "What follows them may go differently.",
-       "Your run, without choosing a point.", "{1} + {2}", "Draft the slides",
-       "There is no draft: {1}",
+      {"Click a command to leave it out.",
+       "Check your captions and bookmarks from tick {1} on: they may no longer fit.",
+       "What follows them may go differently.", "Your run, without choosing a point.", "{1} + {2}",
+       "Draft the slides", "There is no draft: {1}",
        "A lesson plays with the built-in core, so this run cannot become one",
        "A story has at most {1} events, and this run has more. Record a shorter one"});
 }

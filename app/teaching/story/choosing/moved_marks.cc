@@ -48,9 +48,10 @@ const experiment::Step* step_of_mark(const session::Mark& mark, const experiment
 }
 
 // Returns the point that has begun last before the mark, or else the one that begins first. Without
-// points, it returns one that is over when the run begins.
+// points, it returns one that never comes.
 Point point_near(const session::Mark& mark, const std::vector<Point>& points) {
-  if (points.empty()) return {};
+  constexpr sim::Position kNever{{}, UINT64_MAX};
+  if (points.empty()) return {.seen = kNever, .ends = kNever};
   const auto distance = [&mark](const Point& one) {
     const bool is_ahead = one.begins.events > mark.at.events;
     return std::pair(is_ahead, is_ahead ? one.begins.events : mark.at.events - one.begins.events);
