@@ -121,7 +121,7 @@ TEST(FrontDoor, EachServerShowsItsValueAndEachClientWhatItHears) {
     reader.room = {.w = room.w, .h = room.h, .calm = true};
     EXPECT_EQ(reader.drawn("x=1"), 0U);
     reader.act("do 0");
-    EXPECT_EQ(reader.drawn("x=1"), 2U) << "on the server, and on the client";
+    EXPECT_EQ(reader.drawn("x=1"), 4U) << "on the three servers, and on the client";
     EXPECT_EQ(reader.drawn("done"), 1U);
     reader.act("section 3");
     EXPECT_EQ(reader.drawn("x=1"), 1U);
