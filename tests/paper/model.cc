@@ -110,6 +110,7 @@ void Server::finishes_snapshot(Number index) {
 void Server::ticks() {
   ++waited_;
   ++waited_at_least_;
+  has_just_ticked_ = true;
   for (auto& [id, follower] : followers_) ++follower.silence;
 }
 
@@ -278,8 +279,11 @@ void Server::shows(const Shown& shown) {
   demand(shown.snapshot == snapshot_ && shown.last == state_.last() &&
              shown.last_term == state_.term_at(state_.last()),
          "its log differs");
+  // A timeout that has waited for the disk starts its election at the next tick.
+  const bool may_time_out = std::exchange(has_just_ticked_, false);
   if (role_ != Role::kLeader) {
-    return demand(waited_at_least_ + 1 < 2 * timing_.election || stored_term_ < state_.current_term,
+    return demand(!may_time_out || waited_at_least_ + 1 < 2 * timing_.election ||
+                      stored_term_ < state_.current_term,
                   "a timeout starts an election");
   }
   for (auto& [id, follower] : followers_) {

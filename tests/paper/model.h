@@ -139,6 +139,7 @@ class Server {
   std::deque<Promise> promises_;
   // The paper's server stores within its handler, and resets its timer before or after that.
   Number waited_ = 0, waited_at_least_ = 0;
+  bool has_just_ticked_ = false;
 };
 
 }  // namespace paper

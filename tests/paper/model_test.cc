@@ -129,12 +129,14 @@ std::string complaint_about_scenario(const std::string& text) {
   return complaint_about(text.substr(0, end), text.substr(end));
 }
 
-// RAFTARIUM_SEEDS=1000 judges over a million messages.
+// RAFTARIUM_SEEDS=1500 judges over a million messages.
 TEST(PapersServers, AgreeWithEachMessageOfRandomRuns) {
   Counts counts;
-  for (std::uint64_t seed = 1; seed <= seeds_wanted(40); ++seed)
-    ASSERT_EQ(complaint_about_seed(seed, raft::Dialect::kFigure2, "", &counts), "")
-        << "seed " << seed;
+  for (std::uint64_t seed = 1; seed <= seeds_wanted(80); ++seed) {
+    RandomRun run(seed);
+    const std::string header = run.header(raft::Dialect::kFigure2), commands = run.commands();
+    EXPECT_EQ(complaint_about(header, commands, &counts), "") << header << commands;
+  }
   std::uint64_t all = 0;
   for (const auto& [type, count] : counts) {
     std::cout << type << ": " << count << "\n";
@@ -142,7 +144,7 @@ TEST(PapersServers, AgreeWithEachMessageOfRandomRuns) {
   }
   std::cout << "in all: " << all << "\n";
   // Both kinds of AppendEntries, RequestVote and InstallSnapshot, each with its reply.
-  if (seeds_wanted(40) >= 40) {
+  if (seeds_wanted(80) >= 40) {
     EXPECT_EQ(counts.size(), 8U);
   }
 }
