@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Iterator
 
 # A commit of main that the linters have passed, so its lines need no second look. Move it forward when linting gets slow.
-BASE = "4f04e615684a29e1227b621c8561d0700fe9b255"
+BASE = "92d4cb8c419e99388ecbd1d9276305eef53b8d62"
 CODE = ("*.cc", "*.h", "*.py", "*.js", "scripts/*")
 LETTERS_OF_A_MOVE = 20
 
