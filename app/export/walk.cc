@@ -11,7 +11,7 @@ Status same_run(const session::Session& session) {
 
 Status approach(session::Session& session, const sim::Position& at, sim::Instant since) {
   const sim::Instant begin = std::min(since, at.at);
-  // A short way is played, because a seek may pass `at`, and the way back begins at a checkpoint.
+  // A few ticks are simply played. A seek could overshoot `at`, and going back is slow.
   const sim::Position now = session.position();
   const bool is_near =
       !session::is_before(at, now) && now.at <= begin && begin - now.at <= sim::ticks(10);

@@ -75,11 +75,15 @@ class StoryTest(CliCase):
         self.assertLessEqual({"put c 1 via n1", "put d 1 via n1"}, set(card["commands"]))
 
     def test_everything_leaves_out_a_slip_with_its_repair(self):
-        card = self.offer(MESSY, "--everything", "--leave-out", "2,4", "--out", "all.md")["everything"]
+        offer = self.offer(MESSY, "--everything", "--leave-out", "2,4", "--out", "all.md")
+        self.assertRegex(offer["change"], "^Without partition .*, resume n2, the run changes")
+        card = offer["everything"]
         left_out = [one["command"] for one in card["all_commands"] if one["use"] == "left-out"]
         self.assertEqual(left_out, ["partition {n5}", "heal", "pause n2", "resume n2"])
-        self.assertEqual(card["sentence"], "8 of your 12 commands, in their order.")
+        self.assertEqual(card["sentence"], "Your run without the commands that you have left out.")
         text = Path(self.path("all.md")).read_text()
+        later = self.write("c.scenario", "campaign n1\ntick 5\ncrash n2\ntick 2\nput x 1\ntick 5\nrestart n2\ntick 5\n")
+        self.assertEqual(self.offer(later, "--everything", "--leave-out", "2")["everything"]["commands"], ["campaign n1", "put x 1"])
         self.assertTrue("pause n2" not in text and "put x 2 via n1" in text and "\nheal\n" in text, text)
         self.ok("lesson", "check", "all.md")
 
@@ -109,6 +113,11 @@ class StoryTest(CliCase):
         commands = {card["title"]: card["commands"] for card in cards}
         self.assertEqual(commands["A new leader keeps a write"].count("crash n2"), 1)
         self.assertIn("A new leader takes over", commands)
+
+    def test_a_later_pause_is_not_blamed_for_a_crash(self):
+        run = self.write("p.scenario", "campaign n1\ntick 5\nput x 1\ntick 5\ncrash n1\ntick 2\nrestart n1\ntick 3\npause n1\ntick 40\n")
+        sentences = [card["sentence"] for card in self.offer(run, "--all")["points"]]
+        self.assertTrue(sentences and not any("n1 is paused, and" in one for one in sentences), sentences)
 
     def test_an_answer_names_no_term_that_its_picture_has_left(self):
         self.ok("story", str(ROOT / "tests/faults/story/pre-vote.scenario"), "--point", "1,3", "--out", "p.md")

@@ -268,6 +268,9 @@ class PageTest(unittest.TestCase):
         self.browser.refresh()
         self.wait("return document.body.dataset.ready === 'true'")
         assert self.scene() == ["Is n2 up?", "Yes", "No"]
+        assert self.browser.current_url.endswith("#slide=3")
+        self.run_script("location.hash = '#slide=99'")
+        self.wait("return document.querySelector('#scene h2').textContent === 'Two'")
 
     def test_a_low_window_has_play_and_the_tape_in_sight(self):
         metrics = {"width": 1366, "height": 650, "deviceScaleFactor": 1, "mobile": False}

@@ -4,6 +4,8 @@
 /* exported playLesson */
 function playLesson({ data, el, make, put, still, setAddress }, stage) {
   const story = data.story;
+  // Slides count as in the lesson's deck, where the title is slide 1.
+  const firstSlide = 2;
   const lesson = { scene: 0, chosen: new Map(), trip: 0 };
   // A text is a string, or a list of spans with their styles.
   const spansOf = (text) => (typeof text === 'string' ? [{ text }] : text);
@@ -101,10 +103,16 @@ function playLesson({ data, el, make, put, still, setAddress }, stage) {
     const wanted = lesson.scene + (moving && by > 0 ? 0 : by);
     if (wanted < 0 || wanted >= story.scenes.length) return;
     lesson.scene = wanted;
-    setAddress('#slide=' + (wanted + 1));
+    setAddress('#slide=' + (wanted + firstSlide));
     lesson.trip++;
     if (by > 0 && !moving) playScene();
     else showScene(true);
+  }
+  function followAddress() {
+    const named = Number(/^#slide=(\d+)$/.exec(location.hash)?.[1] ?? firstSlide);
+    lesson.scene = Math.min(Math.max(named - firstSlide, 0), story.scenes.length - 1);
+    lesson.trip++;
+    showScene(true);
   }
   // At an open question, an arrow key only moves the focus among the options. Returns false if it
   // has no use for the key.
@@ -128,9 +136,7 @@ function playLesson({ data, el, make, put, still, setAddress }, stage) {
     }
     e.preventDefault();
   });
-  // A reload, or a link, opens the slide that the address names.
-  const named = Number(/^#slide=(\d+)$/.exec(location.hash)?.[1] ?? 1);
-  lesson.scene = Math.min(Math.max(named, 1), story.scenes.length) - 1;
+  window.addEventListener('hashchange', followAddress);
   document.body.classList.add('lesson');
   el('lesson').hidden = false;
   put(el('about'), story.goal);
@@ -138,5 +144,5 @@ function playLesson({ data, el, make, put, still, setAddress }, stage) {
     put(el('scene-' + name), story.words[name]);
     el('scene-' + name).addEventListener('click', act);
   }
-  showScene(true);
+  followAddress();
 }

@@ -129,7 +129,8 @@ std::vector<CommandUse> CardWork::uses() const {
   std::vector<CommandUse> all;
   for (const experiment::Step& step : whole_.script().steps) {
     const bool kept = has_search_kept(all.size());
-    if (kept == switched().contains(all.size())) {
+    const bool is_in_draft = switched().contains(all.size()) ? !kept : kept;
+    if (!is_in_draft) {
       all.push_back(CommandUse::kLeftOut);
     } else if (!kept) {
       all.push_back(CommandUse::kPutBack);

@@ -101,7 +101,7 @@ Phrase sentences_of(const std::vector<story::Point>& points) {
 void word_everything(StoryCard& card, std::size_t all) {
   const std::vector<story::Span> skipped = skipped_by(card.draft);
   if (skipped.empty() && card.commands.size() < all) {
-    card.sentence = phrase("{1} of your {2} commands, in their order.", card.commands.size(), all);
+    card.sentence = phrase("Your run without the commands that you have left out.");
     return;
   }
   if (skipped.empty()) {
@@ -196,12 +196,11 @@ Phrase listed_commands(const std::vector<OfferedCommand>& commands) {
 Phrase change_words(const Phrase& commands, bool back, const StoryCard& before,
                     const StoryCard& after) {
   Phrase rest = slide_change_words(before.slides, after.slides);
-  if (!after.point) return rest;
-  if (before.sentence == after.sentence) {
+  if (after.point && before.sentence == after.sentence) {
     return back ? phrase("With {1} back, the point stays the same. {2}", commands, rest)
                 : phrase("Without {1}, the point stays the same. {2}", commands, rest);
   }
-  rest = story::then(after.sentence, rest);
+  if (after.point) rest = story::then(after.sentence, rest);
   return back ? phrase("With {1} back, the run changes. {2}", commands, rest)
               : phrase("Without {1}, the run changes. {2}", commands, rest);
 }

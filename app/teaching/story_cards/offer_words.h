@@ -14,7 +14,8 @@ namespace story_cards {
 void name_card(StoryCard& card);
 words::Phrase sentences_of(const std::vector<story::Point>& points);
 // Says how much of the run the slides of the card for everything show. REQUIRES: it has its draft.
-void word_everything(StoryCard& card, std::size_t all);  // of so many commands
+// `all` is the number of commands in the original run.
+void word_everything(StoryCard& card, std::size_t all);
 // These two write the strip's title and text, and the notes. The first is for a card that keeps the
 // original run. `stopped` says that its search was stopped.
 void word_whole_strip(StoryCard& card, bool stopped);

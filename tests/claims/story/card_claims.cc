@@ -93,15 +93,13 @@ void add_strip_claims(CardBook& book) {
   book.claim("All {1} commands, as you gave them.", [=](const Said& said, CardReading& r) {
     return is_whole(said, r) && said.number(1) == r.original->commands().size();
   });
-  book.claim("{1} of your {2} commands, in their order.", [](const Said& said, CardReading& r) {
-    return said.number(1) == r.drafted->commands().size() &&
-           said.number(2) == r.original->commands().size();
-  });
-  book.claim("The draft replays your run without the dashed commands",
-             [](const Said&, CardReading& r) {
-               return r.drafted->commands().size() == r.card->commands.size() &&
-                      r.card->commands.size() < r.original->commands().size();
-             });
+  for (const char* key : {"Your run without the commands that you have left out.",
+                          "The draft replays your run without the dashed commands"}) {
+    book.claim(key, [](const Said&, CardReading& r) {
+      return r.drafted->commands().size() == r.card->commands.size() &&
+             r.card->commands.size() < r.original->commands().size();
+    });
+  }
   book.claim("The run is too long for one deck. The slides show {1} of your {2} commands.",
              [](const Said& said, CardReading& r) {
                const auto is_shown = [&](const KnownRun::Given& one) {

@@ -80,11 +80,13 @@ std::vector<NodeId> RunMemory::note_faults(const sim::ClusterView& view) {
     const bool was_absent = absence_of(node.id).lasts();
     if (fault == PointFault::kNone && !was_absent) continue;
     std::deque<Absence>& all = absences_[node.id];
-    // A crashed leader that has restarted still leaves the cluster without one.
-    const bool left_gap =
-        !all.empty() && all.back().fault == PointFault::kCrash && all.back().led == leadership.term;
+    // If a leader crashes again before another is elected, it is still the leader that has crashed.
+    const bool crashes_again = fault == PointFault::kCrash && !all.empty() &&
+                               all.back().fault == PointFault::kCrash &&
+                               all.back().led == leadership.term;
     if (!was_absent)
-      all.push_back({.since = view.position, .led = left_gap ? leadership.term : raft::Term{}});
+      all.push_back(
+          {.since = view.position, .led = crashes_again ? leadership.term : raft::Term{}});
     if (leadership.lasts && leadership.node == node.id) all.back().led = leadership.term;
     if (fault != PointFault::kNone) {
       all.back().fault = fault;
