@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "app/front_ends/cli/output.h"
+#include "app/front_ends/cli/system.h"
 #include "app/simulation/session/disk_images.h"
 #include "app/support/files/file_stamp.h"
 #include "app/support/files/new_file.h"
@@ -28,6 +29,8 @@ Status check_output(const file_kinds::Output& output, const Arguments& arguments
   }
   if (files::stamp_of_file(output.path).exists) reads = own_lecture::with_named_files(reads);
   RAFT_TRY(file_kinds::guard_output(output, reads));
+  // The check creates a file for a moment, which Ctrl+C must not leave behind.
+  const Interrupt interrupt(/*hang_up=*/true);
   return or_file_error(files::check_can_write(output.path));
 }
 
