@@ -177,7 +177,8 @@ class StoryTest(CliCase):
         run = self.write("long.scenario", CRASH.replace("get y\n", "get y\ntick 8\n" * 14))
         with subprocess.Popen([PROGRAM, "story", run, "--out", self.path("s.md")], stdout=subprocess.PIPE, text=True) as child:
             status = Path(f"/proc/{child.pid}/status")
-            while child.poll() is None and not int(re.search(r"SigBlk:\s*(\w+)", status.read_text())[1], 16) & 2:
+            # The search holds back SIGINT (2) alone. The check of the output also holds back SIGHUP (1).
+            while child.poll() is None and int(re.search(r"SigBlk:\s*(\w+)", status.read_text())[1], 16) & 3 != 2:
                 time.sleep(0.001)
             child.send_signal(signal.SIGINT)
             self.assertIn("stopped early", child.communicate()[0])
