@@ -60,7 +60,7 @@ raftarium_library(exporter
   ${by_platform}
   ${PLAYER}
 )
-target_link_libraries(exporter PUBLIC presenting explain scene session scenario check sim PRIVATE os raftarium::stb)
+target_link_libraries(exporter PUBLIC presenting story explain scene session scenario check sim PRIVATE os raftarium::stb)
 if(NOT EMSCRIPTEN)
   target_link_libraries(exporter PUBLIC PkgConfig::CAIRO)
 endif()

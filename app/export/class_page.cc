@@ -24,6 +24,14 @@ constexpr std::uint64_t kSampleMillis = 125;
 // A shape may be this far from its true place while it moves.
 constexpr float kMostOff = 12;
 
+// A phone's rows have no room for messages, so a ring of this height stands above them.
+constexpr float kPhoneRing = 250;
+
+bool needs_phone_ring(const picture::Needs& needs) {
+  return needs.form == picture::Form::kRows && needs.nodes.size() <= picture::kMostOnRing &&
+         !needs.messages.empty();
+}
+
 // One for wide windows, and one for phones. The words stand beside the picture, as HTML.
 std::vector<picture::Frame> page_frames(const presenting::ClassScene& moments) {
   std::size_t nodes = 0;
@@ -41,6 +49,11 @@ std::vector<picture::Frame> page_frames(const presenting::ClassScene& moments) {
       frame.box.h =
           std::clamp(std::ceil((least + kAroundExhibit) * frame.scale), frame.box.h, kHighest);
     }
+  }
+  for (std::size_t press = 0; press < moments.size(); ++press) {
+    if (!needs_phone_ring(moments.needs(press))) continue;
+    frames.back().box.h = kPhoneRing + 60 + 42 * rows;
+    break;
   }
   return frames;
 }
@@ -110,7 +123,20 @@ class Reel {
   };
 
   void draw(const scene::Pen& pen, const Content& content, picture::Glide& glide) const {
-    picture::draw(pen, frame_, {content, needs_, {}, {}, &glide, false});
+    picture::Frame rows = frame_;
+    if (frame_.narrow && needs_phone_ring(needs_) && !content.exhibit) {
+      picture::Frame ring = frame_;
+      ring.box.h = rows.box.y = kPhoneRing;
+      rows.box.h -= kPhoneRing;
+      Content flying = content;
+      flying.clients.clear();
+      flying.counts.clear();
+      flying.warning = flying.changes = {};
+      picture::draw(
+          pen, ring,
+          {flying, picture::needs_of(flying, picture::Form::kRing), {}, {}, nullptr, false});
+    }
+    picture::draw(pen, rows, {content, needs_, {}, {}, &glide, false});
   }
 
   Ids ids_of(const Sample& sample) const {

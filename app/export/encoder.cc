@@ -1,5 +1,6 @@
 #include "app/export/encoder.h"
 
+#include <format>
 #include <utility>
 #include <vector>
 #include "app/export/ffmpeg_features.h"
@@ -23,7 +24,7 @@ std::string stream_header(const Encoder::Film& film) {
     add_little_endian(bytes, static_cast<std::uint64_t>(film.gif ? side : side + side % 2), 2);
   add_little_endian(bytes, film.fps, 4);
   add_little_endian(bytes, 1, 4);
-  add_little_endian(bytes, film.frames, 8);
+  add_little_endian(bytes, film.samples + film.frames, 8);
   return bytes;
 }
 
@@ -43,19 +44,14 @@ std::vector<std::string> words_of(const Encoder::Film& film, const FfmpegFeature
   const std::string time_base = "1:" + std::to_string(film.fps);
   add({features.fps_mode ? "-fps_mode" : "-vsync", "passthrough"});
   add({"-enc_time_base", time_base.c_str()});
-  // With one palette, a frame holds only what has changed. But ffmpeg then keeps all frames in
-  // memory.
-  constexpr std::uint64_t kMostKeptPixels = 100'000'000;
-  const auto pixels =
-      static_cast<std::uint64_t>(film.width) * static_cast<std::uint64_t>(film.height);
-  if (film.gif && film.frames * pixels <= kMostKeptPixels) {
-    add({"-vf",
-         "split[a][b];[a]palettegen=max_colors=128[p];[b][p]paletteuse=dither=none:diff_mode="
-         "rectangle",
-         "-f", "gif"});
-  } else if (film.gif) {
-    add({"-vf", "split[a][b];[a]palettegen=stats_mode=single[p];[b][p]paletteuse=new=1:dither=none",
-         "-f", "gif"});
+  if (film.gif) {
+    // With one palette, a frame holds only what has changed. The samples give that palette, so
+    // ffmpeg need not keep the film in memory.
+    const std::string filters = std::format(
+        "split[a][b];[a]trim=end_frame={0},palettegen=max_colors=128[p];[b]trim=start_frame={0},"
+        "setpts=PTS-{0}[c];[c][p]paletteuse=dither=none:diff_mode=rectangle",
+        film.samples);
+    add({"-vf", filters.c_str(), "-f", "gif"});
   } else {
     // Record the colour space in the file. Otherwise players guess it from the picture's size.
     add({"-vf", "setparams=range=tv:color_primaries=bt709:color_trc=bt709:colorspace=bt709"});

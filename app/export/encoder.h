@@ -21,7 +21,9 @@ class Encoder {
     bool gif = false;
     std::uint64_t frames = 0;
     bool skips_frames = false;  // a frame that looks like the one before may be left out
-    std::string chapters{};     // the path of a file in ffmpeg's metadata format; empty: none
+    // A GIF takes its colours from so many pictures, which are written before its first frame.
+    std::uint64_t samples = 0;
+    std::string chapters{};  // the path of a file in ffmpeg's metadata format; empty: none
   };
   // Starts ffmpeg. Only finish() replaces `path`. Errors: kIo, also if it is not installed.
   static Result<Encoder> start(const Film& film, const std::string& path);

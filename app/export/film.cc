@@ -26,6 +26,8 @@ std::uint64_t moving_frames(const Options& options, const Range& range) {
   return (span * options.fps + options.millis_per_second - 1) / options.millis_per_second;
 }
 
+constexpr std::uint64_t kGifSamples = 24;
+
 // Draws frames, and hands them to ffmpeg.
 class Camera {
  public:
@@ -44,7 +46,13 @@ class Camera {
     return true;
   }
   Status shoot(std::uint64_t frame) {
-    return encoder_.write(frame, cairo_image_surface_get_data(canvas_.surface));
+    return encoder_.write(samples_ + frame, cairo_image_surface_get_data(canvas_.surface));
+  }
+  Status take_sample(const scene::DisplayList& list, double scale, const std::string& place) {
+    RAFT_TRY(look_at(list, scale, place));
+    RAFT_TRY(shoot(0));
+    ++samples_;
+    return ok();
   }
   Status finish() { return encoder_.finish(); }
 
@@ -53,13 +61,14 @@ class Camera {
   FontSet& fonts_;
   Canvas canvas_;
   scene::DisplayList seen_;
+  std::uint64_t samples_ = 0;
 };
 
 Status write_story_film(session::Session& session, Options options, FontSet& fonts,
                         const std::string& path, const session::Progress& progress) {
   const bool gif = options.format == Format::kGif;
-  Encoder::Film film{options.width, options.height, options.fps, gif};
-  if (film.width == 0) std::tie(film.width, film.height) = std::pair{1280, 720};
+  Encoder::Film film{.fps = options.fps, .gif = gif};
+  std::tie(film.width, film.height) = size_of_story_film(options);
   const scene::Point pixels{static_cast<float>(film.width), static_cast<float>(film.height)};
   const float scale = std::min(pixels.x / kSlide.x, pixels.y / kSlide.y);
   RAFT_TRY_ASSIGN(StoryFilm story,
@@ -68,6 +77,8 @@ Status write_story_film(session::Session& session, Options options, FontSet& fon
   const std::vector<Shot>& shots = story.shots();
   film.frames = story.frames();
   film.skips_frames = true;
+  const std::uint64_t pages = story.slides().pages();
+  if (gif) film.samples = std::min(pages, kGifSamples);
   // This file is never finished, so it leaves no trace.
   RAFT_TRY_ASSIGN(const files::NewFile chapters, files::NewFile::begin(path + ".chapters"));
   if (!gif) {
@@ -77,6 +88,12 @@ Status write_story_film(session::Session& session, Options options, FontSet& fon
   RAFT_TRY_ASSIGN(Encoder encoder, Encoder::start(film, path));
   Camera camera(std::move(encoder), fonts, film.width, film.height);
   scene::DisplayList list(fonts);
+  for (std::uint64_t i = 0; i < film.samples; ++i) {
+    const std::uint64_t page = (i + 1) * pages / film.samples - 1;
+    RAFT_TRY(story.slides().show(list, session, page));
+    RAFT_TRY(
+        camera.take_sample(list, static_cast<double>(scale), "slide " + std::to_string(page + 1)));
+  }
   std::uint64_t shot = 0;  // the last frame that went to ffmpeg
   for (std::uint64_t frame = 0; frame < film.frames; ++frame) {
     RAFT_TRY(story.go_to(session, frame));
@@ -148,10 +165,18 @@ Status write_film(session::Session& session, const Options& options, const Range
       options.even_speed ? film_frames(options, range) : paced.size() + 1 + options.fps;
   const std::uint64_t moving = all - 1 - options.fps;
 
-  RAFT_TRY_ASSIGN(
-      Encoder encoder,
-      Encoder::start({width, height, options.fps, options.format == Format::kGif, all}, path));
+  Encoder::Film film{width, height, options.fps, options.format == Format::kGif, all};
+  if (film.gif) film.samples = std::min(moving + 1, kGifSamples);
+  RAFT_TRY_ASSIGN(Encoder encoder, Encoder::start(film, path));
   Camera camera(std::move(encoder), **fonts, width, height);
+  RAFT_TRY(approach(session, range.from));
+  for (std::uint64_t i = 1; i <= film.samples; ++i) {
+    const sim::Duration since{(range.to.at - range.from.at).millis * i / film.samples};
+    RAFT_TRY(run_on(session, range.from.at + since, range.to, i == film.samples));
+    Picture sample(**fonts, options, range, session.recording());
+    RAFT_TRY(camera.take_sample(sample.build(session), sample.scale(),
+                                session::position_text(session.position())));
+  }
   const auto look = [&] {
     const std::string place = session::position_text(session.position());
     return camera.look_at(picture.build(session), picture.scale(), place);

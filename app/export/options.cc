@@ -3,8 +3,12 @@
 #include <algorithm>
 #include <iterator>
 
+#include "app/simulation/scenario/cursor.h"
 #include "app/simulation/session/line.h"
 #include "app/simulation/session/position_text.h"
+#include "app/support/words/tr.h"
+#include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/outline/outline.h"
 
 namespace exporter {
 
@@ -74,6 +78,24 @@ Options short_film(const session::Session& session, Options options) {
   options.even_speed = true;
   options.millis_per_second = std::max<std::uint64_t>(1000, (span + kSeconds - 1) / kSeconds);
   return options;
+}
+
+Result<std::shared_ptr<const story::Outline>> part_of(const story::Outline& story,
+                                                      std::string_view steps) {
+  const auto number = [](std::string_view text, std::uint64_t if_empty) {
+    return lesson::trimmed(text).empty() ? if_empty
+                                         : scenario::to_number(lesson::trimmed(text)).value_or(0);
+  };
+  const std::size_t dash = steps.find('-');
+  const std::uint64_t first = number(steps.substr(0, dash), 1),
+                      last = dash == std::string_view::npos
+                                 ? first
+                                 : number(steps.substr(dash + 1), SIZE_MAX);
+  if (first == 0 || last < first)
+    return Error{Code::kInvalidArgument,
+                 words::tr("Give the first step and the last one as numbers, such as 3 and 7")};
+  RAFT_TRY_ASSIGN(story::Outline part, story::with_steps(story, first, last));
+  return std::make_shared<const story::Outline>(std::move(part));
 }
 
 Status check(const Options& options) {

@@ -56,6 +56,10 @@ struct Options {
 // moments before the session's position, in ten seconds at most.
 Options short_film(const session::Session& session, Options options);
 
+// Keeps the steps that are named as in "3-7", "3-", "-7" or "3". Errors: kInvalidArgument.
+Result<std::shared_ptr<const story::Outline>> part_of(const story::Outline& story,
+                                                      std::string_view steps);
+
 // Checks that the options fit together. Errors: kInvalidArgument, naming the option.
 Status check(const Options& options);
 

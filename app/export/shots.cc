@@ -12,6 +12,7 @@
 #include "app/pictures/class_picture/message_close_up.h"
 #include "app/presenting/for_class/subject.h"
 #include "app/support/characters/printable.h"
+#include "app/support/words/tr.h"
 
 namespace exporter {
 namespace {
@@ -118,7 +119,8 @@ class ShotPlanner {
     const story::Scene& scene = outline_.scenes[page - 1];
     const story::Span span{shots_.back().position_in(shots_.back().end()), scene.at};
     RAFT_TRY_ASSIGN(std::vector<sim::Position> way, way_to(page, span));
-    const double reading = reading_seconds(scene) + close_up_seconds(page);
+    // The sentence below a close-up sums up what the close-up says.
+    const double reading = std::max(reading_seconds(scene), close_up_seconds(page));
     if (!way.empty()) add({page, true, span, std::move(way)}, 0, kSettleSeconds);
     add({page, false, {span.to, span.to}}, reading, 0);
     return ok();
@@ -235,6 +237,26 @@ Result<std::vector<Shot>> shots_of(session::Session& session, const Options& opt
 Result<std::vector<Shot>> shots_of(session::Session& session, const Options& options,
                                    Slides& slides) {
   return ShotPlanner(session, options, slides).plan();
+}
+
+std::pair<int, int> size_of_story_film(const Options& options) {
+  if (options.width != 0) return {options.width, options.height};
+  return options.format == Format::kGif ? std::pair{960, 540} : std::pair{1280, 720};
+}
+
+// The bytes of a picture grow with its edges, and so with its width.
+std::string film_estimate(const Options& options, const std::vector<Shot>& shots) {
+  constexpr double kGifPage = 40, kGifFrame = 3, kMp4Page = 30, kMp4Frame = 1;
+  const bool gif = options.format == Format::kGif;
+  double bytes = 0;
+  for (const Shot& shot : shots) {
+    const auto moving = static_cast<double>(shot.way.size() + shot.onward.size());
+    bytes += gif ? kGifPage + kGifFrame * moving : kMp4Page + kMp4Frame * moving;
+  }
+  const auto megabytes =
+      static_cast<std::uint64_t>(std::ceil(bytes * size_of_story_film(options).first / 1e6));
+  return words::tr("The film lasts {1} seconds, and has about {2} MB.",
+                   (shots.back().end() + options.fps - 1) / options.fps, megabytes);
 }
 
 std::string chapters_text(const Options& options, const std::vector<Shot>& shots) {

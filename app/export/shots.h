@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "app/export/options.h"
@@ -50,6 +51,10 @@ Result<std::vector<Shot>> shots_of(session::Session& session, const Options& opt
 // The same for slides that are prepared already.
 Result<std::vector<Shot>> shots_of(session::Session& session, const Options& options,
                                    Slides& slides);
+// Returns "The film lasts 95 seconds, and has about 3 MB."
+std::string film_estimate(const Options& options, const std::vector<Shot>& shots);
+// In pixels.
+std::pair<int, int> size_of_story_film(const Options& options);
 // A chapter for each step, in ffmpeg's metadata format.
 std::string chapters_text(const Options& options, const std::vector<Shot>& shots);
 // The words of each page, as WebVTT.

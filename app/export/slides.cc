@@ -361,18 +361,6 @@ story::Outline outline_as_shown(const Options& options) {
   return outline;
 }
 
-story::Outline with_logs_shown(story::Outline outline) {
-  lesson::FocusItem logs;
-  logs.kind = lesson::FocusKind::kPanel;
-  logs.panel = "logs";
-  for (story::Scene& scene : outline.scenes) {
-    std::erase_if(scene.focus.items,
-                  [](const lesson::FocusItem& item) { return item.panel == "ring"; });
-    scene.focus.items.insert(scene.focus.items.begin(), logs);
-  }
-  return outline;
-}
-
 std::vector<std::string> words_of_page(const story::Outline& outline, std::size_t page) {
   if (page == 0) return {outline.title, outline.goal};
   std::vector<std::string> words = {outline.scenes[page - 1].title};

@@ -81,8 +81,6 @@ void draw_page_number(const scene::Pen& pen, std::size_t number);
 
 // Returns options.story with the names that its view gives the nodes. REQUIRES: options.story.
 story::Outline outline_as_shown(const Options& options);
-// Returns the outline with the logs in each class picture, also where its focus asks for the ring.
-story::Outline with_logs_shown(story::Outline outline);
 // Returns the paragraphs of a page, for those who cannot see it.
 std::vector<std::string> words_of_page(const story::Outline& outline, std::size_t page);
 

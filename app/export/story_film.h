@@ -15,7 +15,7 @@ class StoryFilm {
   static Result<StoryFilm> of(session::Session& session, const Options& options,
                               scene::Point size = kSlide);
 
-  const Slides& slides() const { return slides_; }
+  Slides& slides() { return slides_; }
   const std::vector<Shot>& shots() const { return shots_; }
   std::uint64_t frames() const { return shots_.back().end(); }
   // Moves the session to a frame. REQUIRES: frame < frames(), and no later frame was visited.

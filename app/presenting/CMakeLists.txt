@@ -63,4 +63,4 @@ raftarium_library(presenting
   way_in.cc
   what_if.cc
 )
-target_link_libraries(presenting PUBLIC class_picture drawn exercises explain lesson log_drawings node_page scene session step story why)
+target_link_libraries(presenting PUBLIC class_picture drawn exercises explain lesson_outline log_drawings node_page scene session step why)

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 #include <set>
+#include <tuple>
 #include <utility>
 #include <variant>
 
@@ -172,6 +173,24 @@ News news_of(const Decision& decision, const ToldRun& run) {
   return news;
 }
 
+News with_its_stop(News news, const Decision& told,
+                   const std::shared_ptr<const std::vector<Decision>>& stop, const ToldRun& run) {
+  if (news.told.event == 0) return news;
+  news.stop = stop;
+  news.decision = &told;
+  const std::optional<words::Deed> deed = shared_deed(told, run);
+  if (!deed) return news;
+  std::set<raft::NodeId> nodes;
+  for (const Decision& one : *stop) {
+    const std::optional<words::Deed> own = shared_deed(one, run);
+    if (own && own->one == deed->one) nodes.insert(one.who.node);
+  }
+  news.nodes.assign(nodes.begin(), nodes.end());
+  if (nodes.size() > 1 || told.effect().reason != nullptr)
+    news.told.what = words::done_by(news.nodes, *deed);
+  return news;
+}
+
 News news_of_stop(const ToldRun& run, const NewsWanted& wanted) {
   const auto stop = std::make_shared<const std::vector<Decision>>(
       shown_stop(run, wanted.since, wanted.ticks_per_second));
@@ -185,20 +204,7 @@ News news_of_stop(const ToldRun& run, const NewsWanted& wanted) {
         (best == nullptr || weight_as_news(one, run) >= weight_as_news(*best, run)))
       best = &one;
   }
-  if (best == nullptr) return {};
-  News news = news_of(*best, run);
-  if (news.told.event == 0) return news;
-  news.stop = stop;
-  const std::optional<words::Deed> deed = shared_deed(*best, run);
-  if (!deed) return news;
-  std::set<raft::NodeId> nodes;
-  for (const Decision& one : *stop) {
-    const std::optional<words::Deed> own = shared_deed(one, run);
-    if (own && own->one == deed->one) nodes.insert(one.who.node);
-  }
-  if (nodes.size() > 1 || best->effect().reason != nullptr)
-    news.told.what = words::done_by(analysis::Nodes(nodes.begin(), nodes.end()), *deed);
-  return news;
+  return best == nullptr ? News{} : with_its_stop(news_of(*best, run), *best, stop, run);
 }
 
 }  // namespace
@@ -227,6 +233,33 @@ News find_news(const ToldRun& run, const NewsWanted& wanted) {
       return {*network};
   }
   return news;
+}
+
+News news_of_event(const ToldRun& run, std::uint64_t event) {
+  const auto stop = std::make_shared<const std::vector<Decision>>(stop_around(run, event));
+  const auto weight = [&run](const Decision& one) {
+    const bool is_minor = one.rank() < decisions::Rank::kStep || is_loss(one);
+    return std::tuple(!is_minor, one.command == nullptr && one.stops_class(),
+                      weight_as_news(one, run), one.rank());
+  };
+  const Decision* best = nullptr;
+  for (const Decision& one : *stop) {
+    if (one.id.event == event && (best == nullptr || weight(one) > weight(*best))) best = &one;
+  }
+  if (best == nullptr) return {};
+  News news = news_of(*best, run);
+  if (const auto* action = run.session->command_at(event); action && news.told.event == 0)
+    news = news_of_action(run, *action);
+  // Free play leaves some decisions to the situation.
+  if (news.told.event != event) {
+    news = {.told = {event, decisions::clause_of(*best), {}}, .node = best->who.node};
+    news.fact = best->fact;
+    if (const sim::Fact* fact = analysis::find_fact(run.facts, best->fact)) {
+      news.told.why = words::rule_behind(*fact, run.view, false);
+      news.entry = entry_in_news(*fact);
+    }
+  }
+  return with_its_stop(std::move(news), *best, stop, run);
 }
 
 News news_of_action(const ToldRun& run, const session::RecordedCommand& action) {

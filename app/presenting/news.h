@@ -27,6 +27,8 @@ struct News {
   sim::Instant at{};
   // The decisions of its stop, oldest first. Null if the news is a single fact or a command.
   std::shared_ptr<const std::vector<decisions::Decision>> stop{};
+  const decisions::Decision* decision = nullptr;  // the one of `stop` that it tells
+  std::vector<raft::NodeId> nodes{};              // those whose equal decisions it tells together
 };
 
 struct NewsWanted {
@@ -37,6 +39,9 @@ struct NewsWanted {
   double ticks_per_second = 0;  // see is_stop()
 };
 News find_news(const ToldRun& run, const NewsWanted& wanted);
+// Tells the weightiest decision of one event, for a slide. It has no words if the run has overtaken
+// that event.
+News news_of_event(const ToldRun& run, std::uint64_t event);
 // Tells the command itself, for one that has caused no stop. It may have no words.
 News news_of_action(const ToldRun& run, const session::RecordedCommand& action);
 

@@ -107,6 +107,23 @@ std::vector<Decision> newest_stop(const ToldRun& run) {
   return stop;
 }
 
+std::vector<Decision> stop_around(const ToldRun& run, std::uint64_t event) {
+  std::vector<Decision> stop;
+  decisions::Reader reader = decisions_of(run);
+  const Decision* first = event <= reader.end() ? reader.at({event, 0}) : nullptr;
+  if (first == nullptr) return stop;
+  const sim::Instant at = first->at;
+  const auto round = std::ranges::partition_point(
+      run.facts, [at](const sim::Fact& one) { return one.at < before(at, kOneRound); });
+  const std::uint64_t from = round == run.facts.end() ? event : std::min(round->event, event);
+  reader.each({from, UINT64_MAX}, {}, [&](const Decision& one) {
+    std::erase_if(stop, [&one](const Decision& earlier) { return overtakes(one, earlier); });
+    const bool belongs = one.at == at || answer_the_same(one, *first);
+    if (one.id.event == event || (belongs && one.stops_class())) stop.push_back(one);
+  });
+  return stop;
+}
+
 std::optional<std::uint64_t> first_event_of_stop(const ToldRun& run) {
   const std::vector<Decision> stop = newest_stop(run);
   return stop.empty() ? std::nullopt : std::optional(stop.front().id.event);

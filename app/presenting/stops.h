@@ -28,6 +28,9 @@ std::vector<decisions::Decision> shown_stop(const ToldRun& run, sim::Instant sin
 
 // The same without the refusals of earlier stops, while time stands.
 std::vector<decisions::Decision> newest_stop(const ToldRun& run);
+// Returns the decisions of this event that nothing has overtaken, and the stops that belong to
+// them.
+std::vector<decisions::Decision> stop_around(const ToldRun& run, std::uint64_t event);
 // Returns nullopt if the picture shows no stop.
 std::optional<std::uint64_t> first_event_of_stop(const ToldRun& run);
 

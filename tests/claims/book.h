@@ -7,6 +7,7 @@
 #include <functional>
 #include <initializer_list>
 #include <map>
+#include <optional>
 #include <set>
 #include <stdexcept>
 #include <string>
@@ -127,6 +128,10 @@ class Book : public Tally {
       std::function<std::vector<std::string>(const words::Phrase&, Scene&)> judge) {
     others_ = std::move(judge);
   }
+  // This judge hears each sentence first. If it returns false claims, or none, the book stays shut.
+  using FirstJudge =
+      std::function<std::optional<std::vector<std::string>>(const words::Phrase&, Scene&)>;
+  void ask_first(FirstJudge judge) { first_ = std::move(judge); }
   bool knows(const words::Phrase& sentence) const { return claims_.contains(read(sentence).key()); }
 
   void check(const words::Phrase& sentence, const Scene& scene) {
@@ -143,6 +148,10 @@ class Book : public Tally {
 
   void check(const words::Phrase& phrase, Scene scene, const words::Phrase& whole) {
     if (phrase.key().empty() || is_list(phrase)) return;
+    if (auto verdict = first_ ? first_(phrase, scene) : std::nullopt) {
+      for (std::string& claim : *verdict) refute(std::move(claim));
+      return;
+    }
     const Said said = read(phrase);
     const auto fails = [&](const std::string& how) {
       refute(how + ": \"" + std::string(said.key()) + "\"\n  in: " + whole.english());
@@ -166,6 +175,7 @@ class Book : public Tally {
   std::map<std::string, Claim, std::less<>> claims_;
   std::set<std::string, std::less<>> quotations_;
   std::function<std::vector<std::string>(const words::Phrase&, Scene&)> others_;
+  FirstJudge first_;
 };
 
 }  // namespace claims

@@ -31,14 +31,14 @@ class Says(CliCase):
 
     def test_drafts_give_the_reason_with_the_numbers_of_its_moment(self):
         for name, true, false in [
-                ("write-commits-before-demotion", "It is committed as soon as it is on a majority, 2 of 3 voters.", "a majority, 2 of 2"),
-                ("lone-node-writes", "The only voter commits it", "followers"),
+                ("write-commits-before-demotion", "n1 needs only a majority, and knows of the copies on n1 n2.", "a majority, 2 of 2"),
+                ("lone-node-writes", "It is the only voter.", "followers"),
                 ("leader-applies-late", "n1 has not applied entry 2", "still waiting"),
-                ("write-during-a-handover", "n1 refuses it: the leader is handing over.", "has no effect"),
-                ("backtracking", "n1 has refused 3 appends, so the leader walked back from entry 5 to entry 2", "still waiting"),
-                ("lease-read", "n1 answers at once: its lease has not ended", "n1 answers it."),
+                ("write-during-a-handover", "The node it reached does not take it into its log.", "has no effect"),
+                ("backtracking", "n2 goes back to entry 3 for n1", "still waiting"),
+                ("lease-read", "n1 trusts its lease instead of asking a majority", "n1 answers it."),
                 ("lease-read", "The lease of n1 has ended", "still waiting"),
-                ("figure-8", "because the log of n", "because its log ends")]:
+                ("figure-8", "n5 goes back to entry 2 for n2", "because its log ends")]:
             with self.subTest(name):
                 text = self.draft(story(name))
                 self.assertIn(true, text)
@@ -46,9 +46,9 @@ class Says(CliCase):
 
     def test_a_draft_names_the_cause_of_a_stale_read(self):
         for name, true, false in [
-                ("late_copy_after_session_is_dropped", "had dropped that client's session", "skipped the repeat"),
-                ("lease_of_a_frozen_leader", "its clock stood still during the pause", "slow clock"),
-                ("lease_with_a_slow_clock", "its own, slow clock", "pause")]:
+                ("late_copy_after_session_is_dropped", "only while it remembers the client's session", "skipped the repeat"),
+                ("lease_of_a_frozen_leader", "only if that clock keeps running", "slow clock"),
+                ("lease_with_a_slow_clock", "only if that clock keeps running", "pause")]:
             with self.subTest(name):
                 text = self.draft(fault(name))
                 self.assertIn(true, text)
@@ -62,7 +62,7 @@ class Says(CliCase):
 
     def test_a_draft_tells_the_try_that_has_waited_at_a_paused_leader(self):
         text = self.draft(os.path.join(TESTS, "faults", "story", "sleeping-leader.scenario"), "--point", "2")
-        self.assertIn("The first try of “put door=shut” has waited for it", text)
+        self.assertIn("The write door=shut waits: c1 asked n4, which is paused", text)
 
     def test_run_names_both_majorities(self):
         self.assertIn("n2 leads term 2: it has the votes of both majorities, 3 of 5 old voters and 2 of 3 new ones",

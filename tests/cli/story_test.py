@@ -106,7 +106,21 @@ class StoryTest(CliCase):
 
     def test_a_read_that_is_put_back_returns(self):
         self.ok("story", str(ROOT / "tests/faults/story/stale-candidate.scenario"), "--point", "1", "--put-back", "14", "--out", "r.md")
-        self.assertIn("## “get x” returns", Path(self.path("r.md")).read_text(encoding="utf-8"))
+        self.assertIn("## A client hears that x is 2", Path(self.path("r.md")).read_text(encoding="utf-8"))
+
+    def test_a_question_makes_the_teachers_own_point(self):
+        slow = str(ROOT / "tests/faults/story/slow-links.scenario")
+        card = self.offer(slow, "--why", "commit n1")["points"][0]
+        self.assertEqual(card["kind"], "own")
+        self.assertIn("link n1->n3 delay=6", card["commands"])
+        self.check(1, "No decision of this run explains that", "story", slow, "--why", "commit n1", "--at", "event:1")
+
+    def test_a_film_has_a_range_of_steps_and_an_estimate(self):
+        self.ok("story", self.write("c.scenario", CRASH), "--everything", "--out", "all.md")
+        seconds = [int(self.ok("export", "all.md", "--gif", "a.gif", "--estimate", *steps).split()[3]) for steps in ([], ["--steps", "2"])]
+        self.assertGreater(seconds[0], seconds[1])
+        self.assertFalse(os.path.exists(self.path("a.gif")))
+        self.check(1, "No slide is in these steps", "export", self.path("all.md"), "--html", self.path("a.html"), "--steps", "90-99")
 
     def test_a_leader_that_crashes_twice_has_a_successor(self):
         cards = self.offer(str(ROOT / "tests/faults/story/crashed-twice.scenario"), "--all")["points"]

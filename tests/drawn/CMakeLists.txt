@@ -13,4 +13,4 @@ raftarium_test(drawn_tests
   read_back_test.cc
   reader_test.cc
   witnesses_test.cc
-  LIBS drawn exercises fuzz presenting why nlohmann_json::nlohmann_json)
+  LIBS story drawn exercises fuzz presenting why nlohmann_json::nlohmann_json)

@@ -18,7 +18,7 @@ TEST(DraftBlame, TheNeededMistakeIsNamedAndNeitherTheDiskNorAnotherMistake) {
   const Document story = draft_with("why/runs/blame", "mistake commit-old-term-by-count on\n");
   EXPECT_EQ(story.title(), "Raft: the mistake vote-without-log-check");
   EXPECT_NE(story.text().find("The mistake: "), std::string::npos);
-  EXPECT_EQ(titles_of(story).back(), "Each new leader must have all committed entries");
+  EXPECT_LT(step_titled(story, "Each new leader must have all committed entries"), story.steps());
 }
 
 TEST(DraftBlame, TheNeededDiskIsNamedAndNotAMistakeThatIsOn) {

@@ -30,12 +30,7 @@ Document deck_of(const std::string& scenario) {
   return {*draft(run.recording(), {.points = {point}}), "f.md"};
 }
 
-std::string text_under(const Document& story, const std::string& title) {
-  const std::size_t step = step_titled(story, title);
-  return step < story.steps() ? story.text_of(step) : "no such step in\n" + story.text();
-}
-
-TEST(PointDeck, AsksOnceThenShowsHowAndEndsWithTheRule) {
+TEST(PointDeck, AsksOnceAndPutsTheRuleOverTheMomentThatShowsIt) {
   for (const auto& file :
        std::filesystem::directory_iterator(in_source_tree("tests/story/points"))) {
     const session::Session run = run_of(deck_scenario("points/" + file.path().stem().string()));
@@ -43,16 +38,16 @@ TEST(PointDeck, AsksOnceThenShowsHowAndEndsWithTheRule) {
     const Result<Draft> deck = draft_with_steps(run.recording(), {.points = {point}});
     ASSERT_TRUE(deck) << file.path();
     SCOPED_TRACE(file.path().string());
-    std::size_t questions = 0, close_ups = 0;
+    std::size_t questions = 0;
     for (const DraftStep& step : deck->steps) {
-      close_ups += step.close_up ? questions : 0;
+      EXPECT_TRUE(!step.close_up || questions == 1) << "a close-up gives the answer away";
       questions += step.questions.size();
       EXPECT_TRUE(step.questions.empty() || is_before(step.end, point.ends));
     }
     EXPECT_EQ(questions, 1U);
-    EXPECT_GE(close_ups, 1U);
+    EXPECT_LE(deck->steps.size() + 3, 14U) << "slides, with the title and the question";
     EXPECT_EQ(deck->title.english(), words_of(point).deck_title.english());
-    EXPECT_EQ(deck->steps.back().title.english(), words_of(point).moral.english());
+    EXPECT_EQ(deck->steps[deck->point_step].title.english(), words_of(point).moral.english());
     const Document story(deck->markdown, "f.md");
     ASSERT_TRUE(story.problems().empty()) << story.problems().front().text;
     EXPECT_EQ(presenting::slide_problems(story.played()->lesson), std::vector<std::string>{});
@@ -61,7 +56,7 @@ TEST(PointDeck, AsksOnceThenShowsHowAndEndsWithTheRule) {
 
 TEST(PointDeck, ALookBackShowsTheLogThatTheMessageHasFound) {
   Document story = drafted(run_of(kLostWrite));
-  const std::size_t step = step_titled(story, "Why n1 replaces its entry 3");
+  const std::size_t step = step_titled(story, "Inside an append from n3 to n1");
   const auto deck = presenting::Deck::of(std::make_shared<Outline>(outline_of(*story.played())),
                                          story.played()->session);
   ASSERT_TRUE(deck && step < deck->size() && deck->scene().content(step).exhibit);
@@ -74,7 +69,8 @@ TEST(PointDeck, TellsTheChosenViolationAndNotTheOneBeforeIt) {
   const Document story = deck_of(
       "nodes 3\ncampaign n1\ntick 8\ncrash n1\ncrash n2 lose=disk\ncrash n3 lose=disk\ntick "
       "5\nrestart n2\nrestart n3\ntick 40");
-  EXPECT_LT(step_titled(story, "“Election safety” is violated"), story.steps()) << story.text();
+  EXPECT_THAT(text_under(story, "Raft relies on the disks of its nodes"),
+              testing::HasSubstr("Election safety is violated."));
   EXPECT_NE(story.text().find("[x] A term gets two leaders"), std::string::npos);
   EXPECT_EQ(story.text().find("A leader lacks"), std::string::npos);
 }
@@ -90,7 +86,7 @@ TEST(PointDeck, MinutesOfTalkAddNoStepAndTheRunEndsWithThePoint) {
   const std::string run = "campaign n1\ntick 8\npartition {n1} {n2} {n3 n4 n5}\ntick 40\n";
   const Document brief = deck_of(run), slow = deck_of(run + "tick 200\n");
   EXPECT_EQ(titles_of(slow), titles_of(brief));
-  EXPECT_LT(slow.played()->chronicle.end().at.millis, 48'000U);
+  EXPECT_LT(slow.played()->end.at.millis, 48'000U);
   EXPECT_EQ(slow.text().find("cannot win"), std::string::npos);
 }
 
@@ -98,17 +94,17 @@ TEST(PointDeck, MarksAndCommandsAfterThePointStay) {
   const Document story = deck_of(deck_scenario("points/two-leaders") +
                                  "bookmark \"votedFor counts\"\ntick 20\nsay \"<!-- end of draft "
                                  "-->\"\ntick 20\nclock n2 1/2\ntick 9\n");
-  for (const char* title : {"votedFor counts", "<!-- end of draft -->", "The clock of n2 changes"})
-    EXPECT_LT(step_titled(story, title), story.steps() - 1) << title;
+  for (const char* title :
+       {"votedFor counts", "<!-- end of draft -->", "The clock of n2 runs at 50 % of normal speed"})
+    EXPECT_LT(step_titled(story, title), story.steps()) << title;
 }
 
 TEST(PointDeck, ACaptionInQuietTimeAddsNoStep) {
   const std::string start = "campaign n1\ntick 8\nput x 1\ntick 20\n", end = "crash n1\ntick 40";
   const Document story = deck_of(start + "say \"Now it fails\"\n" + end);
   EXPECT_EQ(titles_of(story), titles_of(deck_of(start + end)));
-  EXPECT_TRUE(story.text_of(1).ends_with(" voters.\nNow it fails"));
-  EXPECT_EQ(text_under(deck_of(start + "bookmark \"boom\"\n" + end), "Boom"),
-            "Next: The leader n1 crashes.");
+  EXPECT_TRUE(story.text_of(1).ends_with("“put x=1”.\nNow it fails"));
+  EXPECT_EQ(text_under(deck_of(start + "bookmark \"boom\"\n" + end), "Boom"), "Next: n1 crashes.");
 }
 
 TEST(PointDeck, ReportsItsProgressAndCanBeCancelled) {
@@ -126,22 +122,10 @@ TEST(PointDeck, ReportsItsProgressAndCanBeCancelled) {
             Code::kNotFound);
 }
 
-TEST(PointDeck, SaysThatARefusedCandidateIsAFollowerAgain) {
-  const Document refused_by_three = deck_of(
-      "seed 104\ntick 27\ncrash n5\ntick 3\nput c 3\ntick 50\ncrash n2\ntick 1\nrestart n5\n"
-      "tick 1\ncampaign n5\ntick 40\n");
-  EXPECT_THAT(text_under(refused_by_three, "n5 is refused, because its log is behind"),
-              testing::HasSubstr("It is a follower again."));
-  const Document refused_by_one = deck_of(deck_scenario("points/refused-candidate"));
-  EXPECT_THAT(
-      text_under(refused_by_one, "n3 is refused, because its log is behind"),
-      testing::EndsWith("from n2. A node refuses a candidate whose log is behind its own."));
-}
-
 TEST(PointDeck, ACloseUpFollowsTheEndOfItsStep) {
   const session::Session run = run_of(deck_scenario("points/refused-candidate"));
   Document story = drafted(run);
-  const std::size_t close_up = step_titled(story, "Why n2 does not vote for n3");
+  const std::size_t close_up = step_titled(story, "Inside a vote request from n3 to n2");
   ASSERT_LT(close_up, story.steps()) << story.text();
   const Span host = story.played()->span_of(close_up - 1);
   const auto after = [&](const sim::Position& at) {
@@ -152,11 +136,10 @@ TEST(PointDeck, ACloseUpFollowsTheEndOfItsStep) {
   ASSERT_TRUE(story.move_end(close_up - 1, later));
   EXPECT_EQ(story.played()->span_of(close_up), (Span{later, later}));
   ASSERT_TRUE(story.move_end(close_up - 1, after(host.from)));
-  EXPECT_EQ(story.text().find("Why n2 does not vote"), std::string::npos)
-      << "it has not happened yet";
+  EXPECT_FALSE(story.text().contains("n2 refuses n3")) << "it has not happened yet";
   ASSERT_TRUE(story.undo());
   ASSERT_TRUE(story.join_with_next(close_up - 1));
-  EXPECT_EQ(story.text().find("Why n2 does not vote"), std::string::npos);
+  EXPECT_EQ(story.text().find("Inside a vote request from n3 to n2"), std::string::npos);
   EXPECT_EQ(faults_of(story, run), "");
 }
 
@@ -191,33 +174,29 @@ TEST(WholeDeck, WithoutAPointTheTitleIsTheRunsName) {
 TEST(WholeDeck, AWriteSurvivesABlackout) {
   const Document story = drafted(run_of(deck_scenario("scenarios/blackout")));
   EXPECT_NE(story.title().find("power"), std::string::npos) << story.title();
-  const std::size_t dark = step_titled(story, "All nodes lose power");
-  ASSERT_LT(dark + 1, story.steps());
-  EXPECT_EQ(story.text_of(dark + 1),
-            "The memory is gone. The disk still has term 1, and the log up to entry 2.");
-  EXPECT_NE(titles_of(story).back().find("survives"), std::string::npos) << titles_of(story).back();
+  EXPECT_EQ(text_under(story, "n1, n2 and n3 crash"), "Nothing can commit: 3 of 3 are down.");
+  EXPECT_TRUE(text_under(story, "A committed write survives a blackout")
+                  .starts_with("All nodes lose power, and the next leader n2 still has x=1."));
 }
 
 TEST(WholeDeck, TheWritesOfBusyClientsAreTold) {
   const Document story = drafted(run_of(deck_scenario("scenarios/five-busy-clients")));
   EXPECT_EQ(story.title().find("election"), std::string::npos);
-  EXPECT_LT(step_titled(story, "The leader commits the clients' writes"), story.steps());
+  EXPECT_LT(step_titled(story, "The log puts all writes into one order"), story.steps());
 }
 
 TEST(WholeDeck, AHaltHasItsOwnReason) {
-  EXPECT_EQ(
-      text_under(drafted(run_of(deck_scenario("scenarios/halt-after-a-lost-disk"))), "n3 halts"),
-      "n3 has lost its disk, and nobody has told the others. n3 stops itself, and reports: “the "
-      "leader has counted entries that this node does not hold”.");
+  EXPECT_TRUE(
+      text_under(drafted(run_of(deck_scenario("scenarios/halt-after-a-lost-disk"))),
+                 "Raft relies on the disks of its nodes")
+          .starts_with("n3 halts: the leader has counted entries that this node does not hold."));
 }
 
 TEST(WholeDeck, AReasonStandsBesideWhatItExplains) {
   const std::string text = drafted(run_of(deck_scenario("scenarios/glued"))).text();
-  for (const char* pair :
-       {"## n1 and n2 crash", "Pre-vote is switched on. Before a node starts an election",
-        "Check-quorum is switched on. A leader now checks"})
+  for (const char* pair : {"## n1 and n2 crash", "## Check-quorum is switched on",
+                           "answers it. Before that: Pre-vote is switched on."})
     EXPECT_NE(text.find(pair), std::string::npos) << pair;
-  EXPECT_EQ(text.find("Its heartbeats"), std::string::npos);
 }
 
 }  // namespace

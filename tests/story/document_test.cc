@@ -74,19 +74,19 @@ TEST(Document, ATeachersTextStaysText) {
   const session::Session run = run_of(kLostWrite);
   Document story = drafted(run);
   const std::string text = std::string(kNastyText) + "\n## no step\n```raft\n---\n- no item";
-  Proposal question = story.proposals_after(6)->at(0);
+  Proposal question = story.proposals_after(8)->at(0);
   question.question = question.options[0].text = kNastyText;
   question.options[1].comment = "holds: leader n1";
   const std::string before = story.text();
   ASSERT_TRUE(story.set_title_of(1, kNastyText));
   EXPECT_EQ(changed_lines(before, story.text()).size(), 1U);
-  ASSERT_TRUE(story.set_title(kNastyText) && story.set_text_of(1, text) && story.ask(6, question));
+  ASSERT_TRUE(story.set_title(kNastyText) && story.set_text_of(1, text) && story.ask(8, question));
   StepForm form(story.source(), 3);
   form.fields.back().editor.type(text);
   ASSERT_TRUE(story.set_text(form.write()));
   ASSERT_EQ(faults_of(story, run), "");
   const lesson::Lesson& lesson = story.played()->lesson;
-  EXPECT_EQ(lesson.steps.size(), 11U);
+  EXPECT_EQ(lesson.steps.size(), 15U);
   EXPECT_EQ(lesson.title, kNastyText);
   EXPECT_EQ(lesson.steps[1].title, kNastyText);
   EXPECT_EQ(story.text_of(1), text);
@@ -99,15 +99,15 @@ TEST(Document, ATeachersTextStaysText) {
 
 TEST(Document, AnEndThatMovesBeforeTheAnswerMarksTheQuestionsStep) {
   Document story = drafted(run_of(kLostWrite));
-  ASSERT_TRUE(story.ask(3, story.proposals_after(3)->at(0)));
+  const std::size_t answer = step_titled(story, "n1 steps down");
+  ASSERT_TRUE(story.ask(answer - 1, story.proposals_after(answer - 1)->at(0)));
   ASSERT_TRUE(story.problems().empty());
-  const sim::Position early = story.played()->span_of(4).from;
-  ASSERT_TRUE(story.played()->session.seek(session::AtTick{early.at + sim::Duration{1100}}));
-  ASSERT_TRUE(story.move_end(4, story.played()->session.position()));
+  ASSERT_TRUE(story.played()->session.seek(
+      session::AtEvent{story.played()->span_of(answer).from.events + 1}));
+  ASSERT_TRUE(story.move_end(answer, story.played()->session.position()));
   ASSERT_TRUE(story.has_errors());
-  EXPECT_EQ(story.problems().front().step, 3U);
-  EXPECT_FALSE(story.title_of(4).starts_with("Now there are two leaders"))
-      << "a drafted title follows its step";
+  EXPECT_EQ(story.problems().front().step, answer - 1);
+  EXPECT_NE(story.title_of(answer), "n1 steps down") << "a drafted title follows its step";
 }
 
 TEST(Document, AWayIntoStepThatTheRunLacksMarksItsStep) {
@@ -143,7 +143,8 @@ TEST(Document, RecordingAgainKeepsTheEarlierSteps) {
   again->tick(sim::ticks(2));
   ASSERT_TRUE(story.record_again(2, again->recording()));
   EXPECT_EQ(faults_of(story, *again), "");
-  EXPECT_EQ(titles_of(story), (std::vector<std::string>{"n1 leads term 1", "Mine", "n2 crashes"}));
+  EXPECT_EQ(titles_of(story), (std::vector<std::string>{"n1 leads term 1", "Mine", "n2 crashes",
+                                                        "n1 leads, and n2 is down"}));
 }
 
 TEST(Document, RandomEditsKeepTheRunAndCanBeUndone) {

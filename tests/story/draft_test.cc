@@ -2,28 +2,33 @@
 #include "app/presenting/pace.h"
 #include "app/teaching/lesson/walkthrough.h"
 #include "app/teaching/story/played/moment.h"
+#include "app/teaching/story/points/finding.h"
 #include "tests/story/runs.h"
 
 namespace story {
 namespace {
 
-TEST(Draft, TellsALostWriteInStepsThatEndWithTheirEffect) {
+TEST(Draft, TellsALostWriteInStepsThatShowItsDecisions) {
   const session::Session run = run_of(kLostWrite);
   Document story = drafted(run);
   ASSERT_EQ(faults_of(story, run), "");
   EXPECT_EQ(story.title(), "Raft: a leader that is cut off");
   EXPECT_EQ(story.played()->lesson.goal, "What happens when the network cuts off the leader?");
-  EXPECT_EQ(titles_of(story),
-            (std::vector<std::string>{
-                "n1 leads term 1", "“put x=1” succeeds", "The network cuts off n1 and n2",
-                "“put x=2” waits", "Now there are two leaders: n1 and n3", "Why n4 votes for n3",
-                "Why n5 does not hear from n1", "n1 steps down, because n3 has a higher term",
-                "The cluster loses “x=2”", "Why n1 replaces its entry 3",
-                "Only a committed write is safe"}));
+  EXPECT_EQ(
+      titles_of(story),
+      (std::vector<std::string>{
+          "n1 leads term 1", "A client hears that x was set to 1",
+          "The network is cut into parts: n1 n2 | n3 n4 n5", "n1 appends entry 3 (x=2)",
+          "n3 asks for votes in term 2", "n4 and n5 grant n3 their votes",
+          "Inside a vote request from n3 to n4",
+          "Two nodes may lead at once, but never in the same term", "The network heals",
+          "n1 steps down", "n1 removes its entries from 3 on", "Inside an append from n3 to n1",
+          "A client's request to set x to 2 is refused", "n1 and n2 remove their entries from 3 on",
+          "n3 leads, and all five stores agree"}));
   EXPECT_EQ(story.text_of(3),
-            "n1 has appended it as entry 3, but has not committed it. It reaches only 2 of 5 "
-            "voters, and a commit needs 3.");
-  EXPECT_TRUE(story.focus_of(3).starts_with("log 3"));
+            "An entry is not safe until it is committed. n1 still leads term 1, but cannot commit. "
+            "Before that: A client sends “put x=2” to n1.");
+  EXPECT_TRUE(story.focus_of(3).starts_with("show decision "));
   EXPECT_FALSE(story.played()->trimmed.empty());
 }
 
@@ -34,9 +39,9 @@ TEST(Draft, ACaptionStaysBeforeItsCommand) {
   Document story = drafted(run);
   ASSERT_EQ(faults_of(story, run), "");
   EXPECT_EQ(story.title_of(0), "A leader");
-  EXPECT_TRUE(story.text_of(0).starts_with("n1 is told to start an election. n1 leads term 1."));
+  EXPECT_TRUE(story.text_of(0).starts_with("n1 leads term 1."));
   EXPECT_EQ(story.title_of(1), "Now cut it off");
-  EXPECT_EQ(story.title_of(2), "The network cuts off the leader n1");
+  EXPECT_EQ(story.title_of(2), "The network is cut into parts: n1 | n2 n3 n4 n5");
   Played& played = *story.played();
   EXPECT_TRUE(moment_at(played.session, played.span_of(1).to)->view.partition.empty());
   EXPECT_EQ(moment_at(played.session, played.span_of(2).to)->view.partition.size(), 2U);
@@ -53,28 +58,30 @@ TEST(Draft, ItsMinutesFollowItsWords) {
 }
 
 TEST(Draft, AQuestionTakesTheHintOutOfItsStep) {
-  Document story = drafted(run_of(kLostWrite));
-  ASSERT_TRUE(story.text_of(2).ends_with("so it cannot commit new entries."));
-  ASSERT_TRUE(story.ask(2, story.proposals_after(2)->at(0)));
-  EXPECT_EQ(story.text_of(2), "The leader n1 reaches 2 of 5 voters, counting itself.");
+  Document story =
+      drafted(run_of("campaign n1\ntick 8\npartition {n1 n2}\ntick 3\nget x via n1\ntick 4\n"));
+  ASSERT_TRUE(story.text_of(1).starts_with("n1 still leads term 1, but cannot commit."));
+  ASSERT_TRUE(story.ask(1, story.proposals_after(1)->at(0))) << story.text();
+  EXPECT_EQ(story.text_of(1), "");
   EXPECT_TRUE(story.problems().empty());
 }
 
 TEST(Draft, AsksWhatTheRunDecidesAndHidesTheForecast) {
   const session::Session run = run_of(kLostWrite);
-  Document story = drafted(run, 3);
+  Document story = drafted(run, 1);
   ASSERT_EQ(faults_of(story, run), "");
   const Outline outline = outline_of(*story.played());
-  ASSERT_EQ(outline.scenes.size(), story.steps() + 6);
-  const Scene& question = outline.scenes[outline.scenes.size() - 5];
-  EXPECT_EQ(question.title, "What happens to “x=2”?");
-  EXPECT_TRUE(question.covers.hides(lesson::Coverable::kForecast));
-  const Scene& answer = outline.scenes[outline.scenes.size() - 4];
-  EXPECT_EQ(answer.kind, SceneKind::kAnswer);
-  EXPECT_TRUE(answer.options[1].right);
-  EXPECT_EQ(answer.focus.source, outline.scenes[outline.scenes.size() - 3].focus.source);
-  EXPECT_EQ(outline.scenes.back().kind, SceneKind::kStep);
+  ASSERT_EQ(outline.scenes.size(), story.steps() + 2);
+  const auto question = std::ranges::find(outline.scenes, SceneKind::kQuestion, &Scene::kind);
+  EXPECT_EQ(question->title, "n1 and n3 can talk again. What does n1 do?");
+  EXPECT_TRUE(question->covers.hides(lesson::Coverable::kForecast));
+  EXPECT_EQ(question[1].kind, SceneKind::kAnswer);
+  EXPECT_EQ(std::ranges::find(question[1].options, true, &Option::right)->text, "It steps down");
+  EXPECT_EQ(question[1].focus.source, question[2].focus.source);
   // In the window, too, no earlier step marks the entry that will be lost.
+  const FoundPoints found = *find_points(run.recording(), run.position());
+  const Point loss = *std::ranges::find(found.all, PointKind::kLostWrite, &Point::kind);
+  story = Document(*draft(run.recording(), {.points = {loss}}), "f.md");
   const lesson::Lesson& lesson = story.played()->lesson;
   EXPECT_TRUE(lesson::covers_at(lesson, 1, 0).hides(lesson::Coverable::kForecast));
   EXPECT_FALSE(lesson::covers_at(lesson, story.steps() - 1, 1).any());
@@ -84,20 +91,19 @@ TEST(Draft, TellsCommandsInWordsAndWhatTheClusterWaitsFor) {
   Document story =
       drafted(run_of("campaign n1\ntick 9\ndisk n2 full\nclock n3 1/2\ncrash n1\ntick "
                      "9\ncrash n2\ncrash n3\ntick 1"));
-  ASSERT_EQ(story.steps(), 6U) << story.text();
-  EXPECT_EQ(story.text_of(1), "The disk of n2 is full from now on.");
-  EXPECT_EQ(story.text_of(2), "The clock of n3 runs at 50 % of normal speed.");
-  EXPECT_EQ(story.title_of(4), "n2 and n3 crash");
-  EXPECT_EQ(story.text_of(4),
-            "2 of 5 nodes are running, and none of them leads. No node reaches a majority, so none "
-            "can win an election.");
-  EXPECT_EQ(story.title_of(5), "In the end, the cluster has no leader");
+  ASSERT_EQ(titles_of(story),
+            (std::vector<std::string>{"n1 leads term 1", "n1 crashes", "n2 and n3 crash"}));
+  EXPECT_TRUE(
+      story.text_of(1).ends_with("Before that: The disk of n2 is full from now on. The clock of n3 "
+                                 "runs at 50 % of normal speed."));
+  EXPECT_EQ(story.text_of(2), "Nothing can commit: 3 of 5 are down.");
 }
 
-TEST(Draft, WritesThatMakeOnePointShareAStep) {
-  const Document story = drafted(run_of("campaign n1\ntick 9\nput x 1\ntick 1\nput x 2\ntick 5"));
-  EXPECT_EQ(story.title_of(1), "“put x=1” and “put x=2” succeed");
-  EXPECT_EQ(story.played()->span_of(1).to, story.played()->chronicle.end());
+TEST(Draft, WritesThatAreBesideThePointShareAStep) {
+  const Document story =
+      drafted(run_of("campaign n1\ntick 9\nput x 1\ntick 1\nput x 2\ntick 5\ncrash n1\ntick 40"));
+  EXPECT_EQ(text_under(story, "A client hears that x was set to 2"),
+            "Before that: A client sends “put x=1”. A client sends “put x=2”.");
 }
 
 TEST(Trims, TakeNoTimeWhenALessonPlays) {
@@ -140,7 +146,7 @@ TEST(Draft, KeepsOddRunsAndOddWords) {
   ASSERT_EQ(faults_of(story, run), "");
   EXPECT_EQ(story.title(), kNastyText);
   EXPECT_EQ(story.title_of(1).substr(1), (kNastyText + std::string("!")).substr(1));
-  EXPECT_EQ(story.text_of(1), "1. not a list\n# not a heading\n```raft");
+  EXPECT_TRUE(story.text_of(1).ends_with("\n1. not a list\n# not a heading\n```raft"));
 }
 
 TEST(Marks, ChangeWithoutABranchAndCanBeUndone) {

@@ -217,9 +217,6 @@ TEST(Points, EachKindIsFoundInItsRunAndNotInItsNearMiss) {
     kinds.insert(point->kind);
     EXPECT_EQ(words_of(*point).sentence.english(), example.sentence);
     EXPECT_EQ(point, &found.all[found.preselected]) << front_cards(example.variant(true));
-    EXPECT_FALSE(point->deciding.empty());
-    for (const DecidingMoment& moment : point->deciding)
-      EXPECT_LE(moment.at.events, point->ends.events);
   }
   EXPECT_EQ(kinds.size(), static_cast<std::size_t>(kViolation) + 1);
 }
@@ -311,9 +308,8 @@ TEST(Points, AScanInSlicesFindsTheSameAndReportsItsProgress) {
   ASSERT_GT(progress.size(), 20U);
   EXPECT_TRUE(std::is_sorted(progress.begin(), progress.end()));
   EXPECT_GT(progress.back(), 900U);
-  for (const Point& point : points_in(run).all)
-    EXPECT_EQ(scan.again(point).value_or(Point{}).seen, point.seen);
-  EXPECT_FALSE(scan.again({.kind = kBlackout}));
+  EXPECT_TRUE(
+      std::ranges::equal(scan.points().all, points_in(run).all, {}, &Point::seen, &Point::seen));
 }
 
 }  // namespace

@@ -119,12 +119,12 @@ TEST(Joining, RepeatsNoEditedSentenceAndKeepsTheSecondReason) {
   EXPECT_THAT(story.text_of(0), testing::EndsWith(second));
 }
 
-TEST(Joining, TellsACommandAfterTheElectionThatCameFirst) {
+TEST(Joining, ShowsTheLaterDecisionAndTellsTheEarlierCommand) {
   Document story = drafted(run_of("campaign n1\ntick 9\npartition {n1}\ntick 2\n"));
   ASSERT_EQ(story.title_of(0), "n1 leads term 1");
   ASSERT_TRUE(story.join_with_next(0));
-  EXPECT_EQ(story.title_of(0), "n1 leads term 1");
-  EXPECT_THAT(story.text_of(0), testing::EndsWith(". The network cuts off n1 from the others."));
+  EXPECT_EQ(story.title_of(0), "The network cuts off n1 from the others");
+  EXPECT_THAT(story.text_of(0), testing::EndsWith("Before that: n1 is told to start an election."));
 }
 
 TEST(Answers, AnEditThatTakesOneAwayWaitsAndNamesTheQuestion) {
@@ -149,10 +149,10 @@ TEST(Answers, AnEditThatTakesOneAwayWaitsAndNamesTheQuestion) {
 
 TEST(CloseUps, EveryNodeAndMessageOfEveryStepGetsOneThatCanBeRemoved) {
   const session::Session run = run_of(story::kLostWrite);
-  Document story = drafted(run, 2);
+  Document story = drafted(run, 99);
   const std::string first = story.text();
   const std::size_t steps = story.steps(), answers = story.answered().size();
-  ASSERT_EQ(answers, 2U);
+  ASSERT_GE(answers, 2U);
   for (std::size_t step = 0; step < steps; ++step) {
     const sim::Position end = story.played()->span_of(step).to;
     std::vector<CloseLook> looks = {{.node = {1 + step % 5}}};

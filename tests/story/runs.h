@@ -41,6 +41,12 @@ inline std::size_t step_titled(const Document& story, const std::string& title) 
   return static_cast<std::size_t>(std::find(titles.begin(), titles.end(), title) - titles.begin());
 }
 
+// Returns the text of the step with this title, or else the whole lesson.
+inline std::string text_under(const Document& story, const std::string& title) {
+  const std::size_t step = step_titled(story, title);
+  return step < story.steps() ? story.text_of(step) : "no such step in\n" + story.text();
+}
+
 // Returns what `lesson check` finds, and whether the lesson's run is another one.
 inline std::string faults_of(Document& document, const session::Session& run) {
   if (!document.problems().empty())

@@ -34,9 +34,8 @@ TEST(DraftTruth, ARetriedWriteIsNotLost) {
   const session::Session run = run_of_file("retried-write.scenario");
   Document story = drafted(run, 3);
   ASSERT_EQ(faults_of(story, run), "");
-  EXPECT_EQ(story.title_of(story.steps() - 3), "n4 drops its copy of “x=5”");
-  EXPECT_TRUE(
-      story.text_of(story.steps() - 3).ends_with("The second try is committed, as entry 9."));
+  EXPECT_LT(step_titled(story, "n4 removes its entries from 8 on"), story.steps());
+  EXPECT_LT(step_titled(story, "A client hears that x was set to 5"), story.steps());
   EXPECT_EQ(answer_of(asked(story, "What happens to entry 8 of term 4 (“x=5”)?")).text,
             "It is removed");
 }
@@ -45,14 +44,9 @@ TEST(DraftTruth, AStaleReadIsTheClimaxAndTheFirstQuestion) {
   const session::Session run = run_of_file("stale-read.scenario");
   Document story = drafted(run, 1);
   ASSERT_EQ(faults_of(story, run), "");
-  const std::vector<std::string> titles = titles_of(story);
-  const std::size_t stale = step_titled(story, "“get balance” returns a stale value");
-  ASSERT_LT(stale, story.steps());
-  EXPECT_EQ(story.text_of(stale),
-            "This is a local read. n1 answers from its own store, without asking a majority. But "
-            "“put balance=0” had "
-            "succeeded before the read began.");
-  EXPECT_EQ(titles.back(), "A local read asks no other node");
+  EXPECT_EQ(text_under(story, "A client hears that balance is 100, which is out of date"),
+            "A client had seen a newer value before this read began. A local read skips Raft's "
+            "checks. Before that: A client sends “get balance” to n1.");
   EXPECT_EQ(answer_of(asked(story, "as a local read. What does the client get?")).text,
             "It reads balance=100");
 }
@@ -68,7 +62,7 @@ TEST(DraftTruth, AHandoverHasOneWinner) {
   const Document story = drafted(run_of_file("new-member.scenario"), 99);
   const std::vector<std::string> titles = titles_of(story);
   const auto order = std::find_if(titles.begin(), titles.end(), [](const std::string& title) {
-    return title.ends_with("tells n4 to take over");
+    return title.ends_with("hands over to n4");
   });
   ASSERT_NE(order, titles.end());
   EXPECT_EQ(answer_of(asked(story, "The order reaches n4. What does it do?")).text,
@@ -86,9 +80,10 @@ TEST(DraftTruth, MarksAddStepsAndACaptionStaysAtItsMoment) {
   const auto caption =
       std::find(titles.begin(), titles.end(), "Entry 3 now exists only inside the snapshot.");
   ASSERT_NE(caption, titles.end());
-  EXPECT_EQ(*(caption - 1), "The log is compacted up to entry 3");
+  EXPECT_EQ(*(caption - 1), "n2 compacts its log through entry 3");
   EXPECT_EQ(*(caption + 1), "n5 restarts");
   titles.erase(caption);
+  std::erase(titles, "n2 leads, and all five stores agree");  // at a bookmark
   EXPECT_EQ(titles, titles_of(drafted(run_of_file("retried-write.scenario"))));
 }
 
@@ -105,7 +100,8 @@ TEST(DraftTruth, ASearchThatIsStoppedBlamesNothingAndSaysSo) {
 TEST(DraftTruth, ACutThatAPartitionReplacesDoesNotStand) {
   const Document story =
       drafted(run_of("campaign n2\ntick 8\ncut n3->n4\npartition {n2}\ntick 4\n"));
-  EXPECT_NE(story.text().find("is cut. A later command restores it."), std::string::npos)
+  EXPECT_TRUE(text_under(story, "The network cuts off n2 from the others")
+                  .ends_with("Before that: The link n3→n4 is cut."))
       << story.text();
 }
 
@@ -113,47 +109,40 @@ TEST(DraftTruth, ASlowDiskIsNotStalled) {
   const Document story =
       drafted(run_of("set election-tick 30\nset sync-latency 3\ncampaign n1\ntick 20\ncrash "
                      "n5\ntick 5\nput x 1\ntick 20\n"));
-  EXPECT_NE(story.text().find("the disks of n1, n2, n3 and n4 are slow"), std::string::npos)
-      << story.text();
-  EXPECT_EQ(titles_of(story).back(), "A majority does not wait for the rest");
-}
-
-TEST(DraftTruth, ALearnersSlowDiskIsNotInTheWay) {
-  const Document story =
-      drafted(run_of("set election-tick 30\ncampaign n1\ntick 5\nchange learner n4\ntick 5\nset "
-                     "sync-latency 3\ncrash n5\ntick 5\nput x 1\ntick 20\n"));
-  EXPECT_NE(story.text().find("the disks of n1, n2 and n3 are slow"), std::string::npos)
-      << story.text();
+  EXPECT_FALSE(story.text().contains("stalled")) << story.text();
+  EXPECT_LT(step_titled(story, "A majority does not wait for the rest"), story.steps());
 }
 
 TEST(DraftTruth, TwoCandidatesAtOnceAreAskedAboutByWhatFollows) {
   const Document tie = drafted(run_of_file("split-by-a-cut.scenario"), 3);
   // Neither candidate could win alone, so the rival is not the reason.
   EXPECT_EQ(tie.title(), "Raft: rival candidates");
-  EXPECT_EQ(tie.title_of(1), "No candidate of term 1 reaches a majority");
+  EXPECT_TRUE(tie.text().contains("no node reaches a majority")) << tie.text();
   const Document split =
       drafted(run_of("nodes 3\ncampaign n1\ncampaign n2\ncampaign n3\ntick 30\n"));
   EXPECT_EQ(split.title(), "Raft: rival candidates");
-  EXPECT_EQ(split.title_of(1), "The votes of term 1 are split");
+  EXPECT_TRUE(text_under(split, "Random timeouts break a tie")
+                  .starts_with("n1, n2 and n3 split the votes of term 1."));
   EXPECT_EQ(answer_of(asked(tie, "How many leaders does term 1 get?")).text, "No leader");
   const Document twice = drafted(run_of_file("vote-twice.scenario"), 3);
-  EXPECT_EQ(twice.title_of(2), "Both n1 and n3 lead term 1");
-  EXPECT_TRUE(twice.text_of(3).ends_with("This second vote breaks Raft's rule."));
-  EXPECT_EQ(answer_of(asked(twice, "How many leaders does term 1 get?")).text, "Two leaders");
-  EXPECT_EQ(titles_of(twice).back(), "One leader in a term needs one vote in a term");
+  EXPECT_TRUE(text_under(twice, "One vote a term is violated")
+                  .contains("n2 gave its vote in term 1 to n3 and to n1."));
+  EXPECT_EQ(answer_of(asked(twice, "What goes wrong next?")).text, "A node votes twice in a term");
+  EXPECT_TRUE(text_under(twice, "One leader in a term needs one vote in a term")
+                  .contains("Term 1 has two leaders: n3 and n1."));
 }
 
-TEST(DraftTruth, TheTitleAndTheEndingAreAboutThePointOfTheRun) {
+TEST(DraftTruth, TheTitleAndTheRuleAreAboutThePointOfTheRun) {
   const std::string runs[][3] = {
       {"joint", "joint consensus", "While members change, both majorities must agree"},
       {"lost-reply", "a repeated write", "A repeated write takes effect only once"},
       {"figure-8", "an old entry on a majority",
        "A majority of copies does not make an old entry safe"},
       {"forgotten-vote", "a lost disk", "Raft relies on the disks of its nodes"}};
-  for (const auto& [name, title, ending] : runs) {
+  for (const auto& [name, title, rule] : runs) {
     const Document story = drafted(run_of_file(name + ".scenario"), 3);
     EXPECT_EQ(story.title(), "Raft: " + title);
-    EXPECT_EQ(titles_of(story).back(), ending);
+    EXPECT_LT(step_titled(story, rule), story.steps()) << story.text();
   }
 }
 
@@ -171,20 +160,14 @@ TEST(DraftTruth, ARunWithASnapshotAsksAboutItFirstAndNothingTwice) {
 TEST(DraftTruth, ANewMembersRunTellsBothCrashesAndGivesNothingAway) {
   const session::Session run = run_of_file("new-member.scenario");
   const Document plain = drafted(run), story = drafted(run, 99);
-  const std::size_t crash = step_titled(story, "n2 and n3 crash");
-  ASSERT_LT(crash, story.steps());
-  ASSERT_EQ(step_titled(plain, "n2 and n3 crash"), crash);
-  ASSERT_EQ(story.question(crash, 0).question, "“put a=2” reaches n1. What does the client get?");
-  ASSERT_EQ(story.question(crash + 1, 0).question, "Why has n1 not committed “a=2”?");
-  EXPECT_TRUE(
-      plain.text_of(crash).ends_with("It has no majority, so it cannot commit new entries."));
-  EXPECT_EQ(story.text_of(crash), "The leader n1 reaches 2 of 4 voters, counting itself.");
-  EXPECT_TRUE(plain.text_of(crash + 1).ends_with("and a commit needs 3."));
-  EXPECT_EQ(story.text_of(crash + 1), "n1 has appended it as entry 4, but has not committed it.");
+  ASSERT_FALSE(asked(story, "Why has n1 not committed “a=2”?").options.empty()) << story.text();
+  EXPECT_EQ(text_under(plain, "n2 and n3 crash"), "Nothing can commit: 2 of 4 are down.");
+  EXPECT_EQ(text_under(story, "n2 and n3 crash"), "");
 }
 
 TEST(DraftTruth, AHealthyClustersAnswersDoNotSpeakOfNodesThatAreAway) {
-  const Document story = drafted(run_of("campaign n1\ntick 8\nput x 1\ntick 8\n"), 99);
+  const Document story =
+      drafted(run_of("campaign n1\ntick 8\nput x 1\ntick 8\ncrash n1\ntick 40\n"), 99);
   ASSERT_FALSE(asked(story, "What does the client get?").options.empty()) << story.text();
   EXPECT_EQ(story.text().find("are away"), std::string::npos) << story.text();
 }
@@ -193,8 +176,9 @@ TEST(DraftTruth, ANodeThatReturnsDeposesTheLeaderOnlyWithoutPreVote) {
   const Document story = drafted(run_of_file("pre-vote.scenario"), 99);
   EXPECT_EQ(answer_of(asked(story, "n1 and n4 can talk again. What does n1 do?")).text,
             "It steps down");
-  EXPECT_EQ(answer_of(asked(story, "n4 and n5 can talk again. What does n4 do?")).text,
-            "It stays leader");
+  EXPECT_EQ(
+      answer_of(asked(story, "Pre-vote is on, and the timer of n5 runs out. What happens?")).text,
+      "Its term stays the same");
 }
 
 TEST(DraftTruth, AQuestionAboutAPropertyNeedsItsViolationInTheNextStep) {
@@ -203,12 +187,15 @@ TEST(DraftTruth, AQuestionAboutAPropertyNeedsItsViolationInTheNextStep) {
       "0.9");
   Document story = drafted(run, 1);
   ASSERT_EQ(faults_of(story, run), "");
-  ASSERT_EQ(story.title_of(2), "“One vote a term” is violated") << story.text();
-  EXPECT_EQ(answer_of(story.question(1, 0)).text, "A node votes twice in a term");
-  ASSERT_TRUE(story.played()->session.seek(session::AtTick{{100}}));
-  ASSERT_TRUE(story.split(story.played()->session.position()));
+  const std::size_t climax = step_titled(story, "One leader in a term needs one vote in a term");
+  ASSERT_LT(climax, story.steps()) << story.text();
+  EXPECT_EQ(answer_of(story.question(climax - 1, 0)).text, "A node votes twice in a term");
+  const Span asking = story.played()->span_of(climax - 1);
+  ASSERT_TRUE(story.played()->session.seek(session::AtEvent{asking.from.events + 1}));
+  ASSERT_TRUE(story.move_end(climax - 1, story.played()->session.position()));
+  ASSERT_TRUE(story.split(asking.to));
   ASSERT_TRUE(story.has_errors());
-  EXPECT_EQ(story.problems().front().step, 1U);
+  EXPECT_EQ(story.problems().front().step, climax - 1);
 }
 
 }  // namespace

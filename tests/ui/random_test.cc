@@ -305,13 +305,17 @@ class RandomUser {
   // Clicks something in Story that does not replace the user's run, or presses one of its keys.
   void tell() {
     std::vector<std::string> names;
-    std::string start = one_of<std::string>(
-        {"story.add_p",     "story.decline", "story.draft",    "story.step:", "story.add_q",
-         "story.task",      "story.join",    "story.trim",     "story.quiet", "story.own_q",
-         "story.condition", "story.holds",   "story.subject",  "story.add_o", "story.drop_",
-         "story.reword",    "story.add_s",   "story.remove_s", "story.style", "story.for",
-         "story.more",      "story.way:",    "story.picture",  "node:",       "message:",
-         "story.anyway",    "story.keep_a",  "story.decider",  "story.right", "key"});
+    std::string start = one_of<std::string>({"story.add_p",   "story.decline",   "story.draft",
+                                             "story.step:",   "story.add_q",     "story.task",
+                                             "story.join",    "story.trim",      "story.quiet",
+                                             "story.own_q",   "story.condition", "story.holds",
+                                             "story.subject", "story.add_o",     "story.drop_",
+                                             "story.reword",  "story.add_s",     "story.remove_s",
+                                             "story.style",   "story.for",       "story.more",
+                                             "story.way:",    "story.picture",   "node:",
+                                             "message:",      "story.anyway",    "story.keep_a",
+                                             "story.decider", "story.right",     "story.text_",
+                                             "story.form",    "story.close_up",  "key"});
     if (h_.app().part<Storytelling>().start() != nullptr)
       start = one_of<std::string>({"points.", "points.", "points.draft", "points.draft", "key"});
     for (const auto& [name, place] : h_.app().gui().widgets.all()) {

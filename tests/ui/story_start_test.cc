@@ -171,6 +171,7 @@ TEST_F(StoryStartScreen, DraftAgainReturnsHereAndLosesNoWord) {
   EXPECT_EQ(text(), mine);
   press({"story.draft", "points.everything", "points.draft", "dialog.discard"});
   EXPECT_TRUE(plays("pause n2"));
+  EXPECT_EQ(story().document()->title(), "Mine");
   key('Z', true);
   EXPECT_EQ(text(), mine);
   key('S', true);

@@ -72,11 +72,11 @@ class StoryAsking : public ::testing::Test {
     h.replace(text);
   }
   // Chooses a step after the second one that offers several questions, and rewords the first.
-  std::size_t reword_an_offer() {
+  std::size_t reword_an_offer(std::size_t least_offers = 2) {
     press({"mode:Story"});
     for (std::size_t step = 2; step < story().document()->steps(); ++step) {
       story().choose(step);
-      if (story().proposals().size() > 1) break;
+      if (story().proposals().size() >= least_offers) break;
     }
     fill("story.question", "Zebra?");
     fill("story.option:1", "Yak");
@@ -227,7 +227,7 @@ TEST_F(StoryAsking, ARewordedOfferWaitsAtItsStepUntilItIsAddedOrCancelled) {
 }
 
 TEST_F(StoryAsking, ARewordedOfferFollowsItsStepAndComesBackWithUndo) {
-  const std::size_t step = reword_an_offer();
+  const std::size_t step = reword_an_offer(1);
   ASSERT_TRUE(story().edit([](story::Document& edited) { return edited.join_with_next(0); }));
   EXPECT_EQ(offer_at(step - 1), "Zebra?Yak");
   story().undo();

@@ -10,13 +10,16 @@
 #include "app/front_ends/window/features/sharing/export_state.h"
 #include "app/front_ends/window/features/sharing/exporting.h"
 #include "app/front_ends/window/features/story/story_panes.h"
+#include "app/front_ends/window/features/story/story_start.h"
 #include "app/front_ends/window/features/story/storytelling.h"
+#include "app/front_ends/window/features/watch/requests.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/library.h"
 #include "tests/seeds.h"
 #include "tests/source_tree.h"
 #include "tests/ui/every_size.h"
+#include "tests/ui/student.h"
 
 namespace ui {
 namespace {
@@ -83,10 +86,10 @@ TEST_F(StoryMode, ClicksMakeALessonOfALostWriteAndShareIt) {
   play_lost_write();
   const auto digest = h.session().cluster().digest();
   press({"mode:Story"});
-  ASSERT_EQ(document().steps(), 10U) << document().text();
+  ASSERT_EQ(document().steps(), 13U) << document().text();
   press({"story.step:3", "story.add_question", "story.step:4", "story.step_title"});
   h.replace("两个 | leaders");
-  press({"story.step:6", "story.add_question", "story.step:7", "story.task:1"});
+  press({"story.span:8", "story.add_question", "story.span:2", "story.task:1"});
   EXPECT_EQ(document().title_of(3), "两个 | leaders");
   EXPECT_TRUE(h.draws("Every answer agrees with the run."));
   press({"button.file.export"});
@@ -125,11 +128,11 @@ TEST_F(StoryMode, TheMouseSplitsMovesAndTrimsAndUndoTakesItBack) {
   h.click_at({centre("story.span:1").x, centre("tape").y});
   h.frame(2);
   h.key('M');
-  EXPECT_EQ(document().steps(), 11U) << h.state().notice;
+  EXPECT_EQ(document().steps(), 14U) << h.state().notice;
   h.frame(3);
   ASSERT_TRUE(h.right_click("node:n3"));
   press({"story.trim", "story.span:2", "story.trim"});
-  EXPECT_EQ(document().focus_of(0), "node n3, show nodes");
+  EXPECT_TRUE(document().focus_of(0).ends_with(", node n3, show nodes"));
   EXPECT_EQ(document().played()->trimmed.at(0).from, document().played()->span_of(0).to);
   EXPECT_TRUE(h.draws("step 2 · trimmed, without a slide"));
   for (int i = 0; i < 4; ++i) h.key('Z', true);
@@ -219,9 +222,9 @@ TEST_F(StoryMode, WhatFollowsTheStoryStartsWithTheClassPicture) {
 TEST_F(StoryMode, TheStageShowsTypedWordsAndAClickOnAnEntryPointsAtIt) {
   play_lost_write();
   press({"mode:Story", "story.step:4", "entry:n2:2"});
-  EXPECT_EQ(document().focus_of(3), "show only, log 2");
+  EXPECT_EQ(document().focus_of(3), "show decision 242, log 2");
   press({"entry:n1:2"});
-  EXPECT_EQ(document().focus_of(3), "show only");
+  EXPECT_EQ(document().focus_of(3), "show decision 242");
   press({"story.step_title"});
   h.replace("Just typed");
   h.frame(2);
@@ -279,6 +282,41 @@ TEST_F(StoryMode, SharingDuringATrialSharesTheStory) {
   EXPECT_EQ(h.app().part<Exporting>().story()->title_of(0), "Mine");
 }
 
+TEST_F(StoryMode, AStepHasARingACloseUpAndATextAfterItAndIsWhereATrialStarts) {
+  h.app().part<Storytelling>().file().keep_in(folder);
+  play_lost_write();
+  press({"mode:Story", "story.span:2", "story.form:Ring", "story.text_after"});
+  h.type("Two sides");
+  h.frame(3);
+  Storytelling& telling = h.app().part<Storytelling>();
+  telling.commit();
+  EXPECT_TRUE(document().focus_of(1).ends_with("show ring"));
+  EXPECT_EQ(document().text_of(2), "Two sides");
+  press({"story.step:4", "story.close_up"});
+  EXPECT_TRUE(document().title_of(4).starts_with("Inside n1"))
+      << document().title_of(3) << document().title_of(4);
+  press({"story.try"});
+  EXPECT_EQ(h.app().part<Guide>().lesson()->walk().step(), 3U);
+}
+
+TEST_F(StoryMode, AnAnswerAndAMessageMakeALesson) {
+  enter({"campaign n1", "tick 8", "put x 1", "tick 0.7"});
+  h.show_details();
+  Storytelling& telling = h.app().part<Storytelling>();
+  const auto drafted_title = [&] {
+    h.frame(3);
+    EXPECT_TRUE(scroll_to(h, "story.of_this") && h.click("story.of_this"));
+    h.settle();
+    return telling.start() == nullptr ? h.state().notice : telling.start()->chosen().title.text();
+  };
+  const auto append = std::ranges::find(h.view().messages, "append", &sim::MessageView::type);
+  press({"message:m" + std::to_string(append->id)});
+  EXPECT_TRUE(drafted_title().starts_with("How does it come about that n1 "));
+  press({"mode:Watch"});
+  Request(why::Question{why::Asks::kCommit, {1}}).deliver(h.app());
+  EXPECT_EQ(drafted_title(), "Where does n1's commit index come from?");
+}
+
 TEST_F(StoryMode, TryingAndRecordingAgainReturnToTheStory) {
   h.app().part<Storytelling>().file().keep_in(folder);
   play_lost_write();
@@ -299,7 +337,7 @@ TEST_F(StoryMode, TryingAndRecordingAgainReturnToTheStory) {
   press({"story.again"});
   enter({"crash n2", "tick 2"});
   press({"mode:Story"});
-  ASSERT_EQ(document().steps(), 2U) << h.state().notice;
+  ASSERT_EQ(document().steps(), 3U) << h.state().notice;
   EXPECT_EQ(document().title_of(0) + ", " + document().title_of(1), "Mine, n2 crashes");
   EXPECT_EQ(h.app().part<Storytelling>().view().at(), document().played()->span_of(1).to);
   h.key('Z', true);
@@ -383,16 +421,16 @@ TEST_F(StoryMode, AClickOnANodeOrAMessageAddsItsCloseUp) {
   EXPECT_EQ(telling.step(), 1U);
   EXPECT_TRUE(document().focus_of(1).ends_with("show message m" + message.substr(8)));
   EXPECT_TRUE(telling.view().content(telling.press()).exhibit);
-  EXPECT_EQ(document().steps(), 12U);
+  EXPECT_EQ(document().steps(), 15U);
 }
 
 TEST_F(StoryMode, RemovingAnAnswerAsksFirstAndTheStageFollowsEachEdit) {
   play_lost_write();
-  press({"mode:Story", "story.step:3", "story.add_question", "story.span:4"});
+  press({"mode:Story", "story.span:8", "story.add_question", "story.span:9"});
   Storytelling& telling = h.app().part<Storytelling>();
   const std::string asked = document().text();
   const std::string warning =
-      "This takes away the answer to your question “" + document().question(2, 0).question + "”";
+      "This takes away the answer to your question “" + document().question(7, 0).question + "”";
   for (const char* edit : {"story.again", "story.remove"}) {
     press({edit});
     EXPECT_TRUE(h.draws(warning)) << edit;
@@ -401,10 +439,10 @@ TEST_F(StoryMode, RemovingAnAnswerAsksFirstAndTheStageFollowsEachEdit) {
     EXPECT_EQ(document().text(), asked);
   }
   press({"story.remove", "story.anyway"});
-  EXPECT_EQ(document().steps(), 9U);
-  EXPECT_EQ(telling.view().at(), document().played()->span_of(3).to);
+  EXPECT_EQ(document().steps(), 12U);
+  EXPECT_EQ(telling.view().at(), document().played()->span_of(8).to);
   press({"story.span:1", "story.join"});
-  EXPECT_EQ(document().steps(), 8U);
+  EXPECT_EQ(document().steps(), 11U);
   EXPECT_EQ(telling.view().at(), document().played()->span_of(0).to);
 }
 

@@ -19,6 +19,8 @@ class Outcome {
  public:
   virtual ~Outcome() = default;
 
+  // A replay keeps its facts and decisions only if this is true. That makes it slower.
+  virtual bool reads_decisions() const { return false; }
   virtual void begin(const Replay&) {}
   virtual void on_fact(const sim::Fact&) {}
   // Called at the boot and after each event, until it decides.

@@ -37,7 +37,7 @@ Replay::Replay(Script script, Outcome& outcome, const ReplayOptions& options,
       options_(options),
       session_(std::move(booted)) {
   session_.set_checkpoint_budget(0);
-  session_.keep_no_facts();
+  if (!outcome.reads_decisions()) session_.keep_no_facts();
   for (Step& step : script_.steps)
     picks_messages_ = picks_messages_ || sim::message_named_by(step.command) != nullptr;
 }

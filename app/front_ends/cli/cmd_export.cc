@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "app/export/export.h"
+#include "app/export/shots.h"
 #include "app/export/slide_files.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
@@ -118,7 +119,7 @@ Result<Exit> export_article(const Arguments& arguments) {
   }
   for (const std::string option :
        {"--at", "--from", "--to", "--view", "--size", "--theme", "--fps", "--speed", "--pace",
-        "--short", "--lang", "--close-up", "--handout"}) {
+        "--short", "--lang", "--close-up", "--handout", "--steps", "--estimate"}) {
     if (arguments.has(option))
       return usage_error(option + " does not apply to --article, which shows the whole lesson");
   }
@@ -189,6 +190,8 @@ std::optional<std::string> lesson_named(const std::string& file) {
 
 Result<Exit> export_playlist(const Arguments& arguments, const std::string& file,
                              const exporter::Options& options, const std::string& out) {
+  if (arguments.has("--steps") || arguments.has("--estimate"))
+    return usage_error("--steps and --estimate need a single lesson, and not a lecture");
   if (!options.needs_slides())
     return usage_error(file +
                        ": a lecture can only become slides; give --slides OUT.pptx or OUT.pdf, or "
@@ -243,6 +246,20 @@ Result<Exit> export_command(const Arguments& arguments) {
   const bool plays = exporter::is_film(options.format) || options.format == exporter::Format::kHtml;
   if (options.follows_story() && plays && !arguments.has("--view"))
     options.view = exporter::View::kClass;
+  if (const auto steps = arguments.value("--steps")) {
+    if (!options.follows_story() || !(plays || options.format == exporter::Format::kSlides))
+      return usage_error("--steps needs --slides, or a lesson with --gif, --mp4 or --html");
+    RAFT_TRY_ASSIGN(options.story,
+                    or_usage_error(exporter::part_of(*options.story, *steps), "--steps: "));
+  }
+  if (arguments.has("--estimate")) {
+    if (!options.follows_story() || !exporter::is_film(options.format))
+      return usage_error("--estimate needs a lesson with --gif or --mp4");
+    const auto shots = exporter::shots_of(*opened.session, options);
+    if (!shots) return export_exit(shots.error(), file);
+    print(exporter::film_estimate(options, *shots) + "\n");
+    return Exit::kOk;
+  }
   if (arguments.has("--short")) {
     RAFT_TRY(
         or_usage_error(opened.session->seek(options.to.value_or(session::AtEnd{})), file + ": "));

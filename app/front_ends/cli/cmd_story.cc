@@ -21,6 +21,7 @@
 #include "app/simulation/session/link.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/story/points/own_point.h"
 #include "app/teaching/story_cards/story_offer.h"
 
 namespace cli {
@@ -62,14 +63,18 @@ Result<StoryOrder> story_order(const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
   StoryOrder order;
   RAFT_TRY_ASSIGN(const auto points, listed_numbers(arguments, "--point", "points"));
-  const bool point = !points.empty();
+  const bool asks = arguments.has("--why"), point = !points.empty() || asks;
+  if (asks && (!points.empty() || arguments.has("--everything")))
+    return usage_error("give only one of --why, --point and --everything");
+  if (!asks && arguments.has("--at"))
+    return usage_error("--at needs a question: give --why QUESTION");
   RAFT_TRY_ASSIGN(const auto questions, arguments.number("--questions", 0, 9999, ""));
   RAFT_TRY_ASSIGN(const std::string out, arguments.path("--out", "file"));
   if (point && arguments.has("--everything"))
     return usage_error("give either --point or --everything");
   if (arguments.has("--all") && (point || arguments.has("--everything") || !out.empty()))
     return usage_error("--all only lists the points; --everything drafts the whole run");
-  if (point) {
+  if (!points.empty()) {
     order.card = points.front();
     order.added.assign(points.begin() + 1, points.end());
   }
@@ -77,12 +82,12 @@ Result<StoryOrder> story_order(const Arguments& arguments) {
   if (arguments.has("--put-back") && !point)
     return usage_error("--put-back needs a point: give --point N");
   RAFT_TRY_ASSIGN(order.put_back, listed_numbers(arguments, "--put-back", "commands"));
-  if (arguments.has("--leave-out") && !order.card)
+  if (arguments.has("--leave-out") && !order.card && !asks)
     return usage_error("--leave-out needs a draft: give --point N or --everything");
   RAFT_TRY_ASSIGN(order.leave_out, listed_numbers(arguments, "--leave-out", "commands"));
   if (!out.empty() && !files::names_lesson(out))
     return bad_value("--out", "a name that ends in .md", out);
-  order.options = {.file = out, .only_chosen = true};
+  order.options = {.file = out, .close_ups = !arguments.has("--no-close-ups"), .only_chosen = true};
   if (questions) order.options.questions = static_cast<std::size_t>(*questions);
   if (!session::is_link(file)) order.options.name = std::filesystem::path(file).stem().string();
   return order;
@@ -100,6 +105,17 @@ std::optional<session::Recording> run_for_story(const std::string& file, Exit& e
   exit = opened.exit;
   if (!opened.session || exit == Exit::kUsage || exit == Exit::kFile) return std::nullopt;
   return opened.session->recording();
+}
+
+// Returns nullopt for `violated`, because Story preselects the card of a violation anyway.
+Result<std::optional<story::Point>> own_point_in(session::Session& run, const std::string& text) {
+  RAFT_TRY_ASSIGN(const why::Question question,
+                  or_usage_error(why::parse_typed_question(text, run.view().leader), "--why: "));
+  run.follow_history(check::kLinearizabilitySteps);
+  if (question.asks == why::Asks::kViolated && !run.violations().empty())
+    return std::optional<story::Point>();
+  RAFT_TRY_ASSIGN(story::Point point, or_usage_error(story::own_point(run, question), "--why: "));
+  return std::optional(std::move(point));
 }
 
 // Lets the offer work, and shows its progress. Ctrl+C ends the searches.
@@ -214,7 +230,7 @@ Result<Exit> draft_story_card(StoryOffer& offer, OfferRunner& runner, const Stor
 
 Result<Exit> story_command(const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
-  RAFT_TRY_ASSIGN(const StoryOrder order, story_order(arguments));
+  RAFT_TRY_ASSIGN(StoryOrder order, story_order(arguments));
   RAFT_TRY_ASSIGN(const std::string language, arguments.language("en"));
   Exit exit = Exit::kOk;
   std::optional<session::Recording> recording = run_for_story(file, exit);
@@ -225,18 +241,24 @@ Result<Exit> story_command(const Arguments& arguments) {
     recording->active = *branch;
   }
   const words::LanguageScope scope(*words::find_language(language));
-  RAFT_TRY_ASSIGN(const std::unique_ptr<StoryOffer> offer,
-                  or_usage_error(StoryOffer::start(*recording, order.options), file + ": "));
-  if (is_recording(file)) {
+  if (is_recording(file) || arguments.has("--why")) {
     // The offer compares no digests.
+    RAFT_TRY_ASSIGN(
+        const session::Target at,
+        or_usage_error(session::parse_target(arguments.value("--at").value_or("end")), "--at: "));
     StatusLine status;
-    const auto played = session::Session::replay(*recording, {}, status.percent("replaying"));
+    auto played = session::Session::replay(*recording, at, status.percent("replaying"));
     status.hide();
     if (!played) return fail(replay_exit(played.error()), file + ": " + played.error().message);
+    if (const auto text = arguments.value("--why")) {
+      RAFT_TRY_ASSIGN(order.options.own, own_point_in(*played, *text));
+    }
   }
+  RAFT_TRY_ASSIGN(const std::unique_ptr<StoryOffer> offer,
+                  or_usage_error(StoryOffer::start(*recording, order.options), file + ": "));
   OfferRunner runner(*offer);
   runner.find_titles();
-  if (order.card || arguments.has("--out"))
+  if (order.card || arguments.has("--out") || arguments.has("--why"))
     return draft_story_card(*offer, runner, order, arguments);
   if (arguments.has("--all")) offer->show_all();
   return list_story_points(*offer, runner, arguments.has("--json"));

@@ -5,11 +5,12 @@
 #include "app/pictures/signs/kept_entries.h"
 #include "app/presenting/for_class/close_ups.h"
 #include "app/presenting/for_class/content_parts.h"
+#include "app/presenting/for_class/reason_content.h"
 #include "app/presenting/for_class/shown_values.h"
 #include "app/presenting/what_if.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/teaching/lesson/close_up_focus.h"
-#include "app/teaching/story/played/moving.h"
+#include "app/teaching/lesson/outline/moving.h"
 
 namespace presenting {
 namespace {
@@ -62,6 +63,13 @@ Result<bool> has_one_way_cuts(session::Session& session, const std::vector<Cue>&
     if (std::count_if(view.links.begin(), view.links.end(), is_one_way) > 1) return true;
   }
   return false;
+}
+
+// `rows` is the form of the whole scene. Only rows have room for the reasons of a decision.
+bool is_on_ring(const lesson::Focus& focus, bool rows, const sim::ClusterView& view) {
+  if (shows_value(focus, "ring")) return view.nodes.size() <= picture::kMostOnRing;
+  if (rows || shows_value(focus, "rows") || shows_value(focus, "decision")) return false;
+  return !is_about_logs(focus) || names_panel(focus, "ring");
 }
 
 bool is_in_flight(const sim::ClusterView& view, std::uint64_t message) {
@@ -118,7 +126,7 @@ Result<ClassScene> ClassScene::of(session::Session& session, std::vector<Cue> cu
                      std::min<std::uint64_t>(cues.front().news_after, cues.front().at.events)};
   for (Cue& cue : cues) {
     RAFT_TRY(story::move_session(session, cue.at));
-    const bool ring = !rows && (!is_about_logs(cue.focus) || names_panel(cue.focus, "ring"));
+    const bool ring = is_on_ring(cue.focus, rows, session.view());
     Subject subject = subject_of(cue.focus, ring ? Form::kRing : Form::kRows);
     subject.names = names;
     subject.stores = subject.stores || (ring && about_stores);
@@ -132,11 +140,11 @@ Result<ClassScene> ClassScene::of(session::Session& session, std::vector<Cue> cu
         scene.moments_.back().cue.focus.line == cue.focus.line &&
         has_finished_count(scene.moments_.back().content))
       subject.hides_counts = true;
-    subject.counts_oldest = !names_entries;
+    subject.counts_oldest = subject.as_stop ? subject.pointed.entries.empty() : !names_entries;
     subject.counts_winner = subject.counts_winner || (ring && before.counts_winner);
     // A count keeps its entry, also if another one takes that place.
     const std::vector<std::uint64_t>& entries = subject.pointed.entries;
-    if (entries.empty() || entries == std::vector{before.counted.index}) {
+    if ((entries.empty() && !subject.as_stop) || entries == std::vector{before.counted.index}) {
       subject.counted = before.counted;
     } else if (entries.size() == 1) {
       subject.counted = entry_at(session.view(), entries.front());
@@ -256,7 +264,11 @@ picture::Content ClassScene::cluster_at(std::size_t number, session::Session& se
   // While the run moves, the class sees all messages travel.
   Subject subject = goal.subject;
   subject.only_named_links = subject.only_named_links && session.position() == goal.cue.at;
-  picture::Content content = content_of(stage, subject);
+  // The reason of a decision could tell a value that the lesson hides.
+  const std::uint64_t event = lesson::shown_decision(goal.cue.focus).value_or(0);
+  const bool is_open = event != 0 && !without_forecast(covers, stage.view()).any();
+  picture::Content content =
+      content_of_news(stage, is_open ? news_of_event(told_run(session), event) : News{}, subject);
   add_shown_values(stage.view(), subject, content);
   if (shows_value(goal.cue.focus, "nodes")) content.highlighted_nodes = subject.pointed.nodes;
   if (subject.form != Form::kRing && !subject.only_terms)

@@ -106,8 +106,9 @@ void add_scripted_clients(const Stage& stage, const Subject& subject, picture::C
     const bool heard = !waits && request.outcome != sim::Outcome::kUnknown;
     const bool news =
         just_lost || (heard ? request.return_event : request.call_event) > subject.news_after;
-    const bool in_hand =
-        waits && asked->role == sim::RoleName::kLeader && asked->role_since <= request.called;
+    const bool is_at_leader =
+        asked->role == sim::RoleName::kLeader && asked->role_since <= request.called;
+    const bool in_hand = waits && (is_at_leader || subject.as_stop);
     const bool stands_in = content.clients.empty() && !newer_waits;
     if (!news && !in_hand && !(subject.clients && (waits || stands_in))) continue;
     picture::Client& client =

@@ -436,6 +436,11 @@ words::Phrase violation_title(const check::Violation& violation) {
                 words::Phrase::of_key(std::string(check::words_of(violation.property).title)));
 }
 
+words::Phrase violation_rule(const check::Violation& violation) {
+  if (violation.property != check::Property::kLinearizability) return violation.text;
+  return words::phrase("Each answer must be one that a single store could have given");
+}
+
 std::vector<std::string> keys_in_store(const sim::ClusterView& view, const sim::NodeView& node) {
   return keys_with_line(keys_of_all_stores(view), node);
 }

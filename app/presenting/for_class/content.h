@@ -29,6 +29,8 @@ std::string all_text_of(const picture::Words& words);
 
 // "Election safety is broken"
 words::Phrase violation_title(const check::Violation& violation);
+// The checker's own clause, unless that quotes the numbers of events.
+words::Phrase violation_rule(const check::Violation& violation);
 
 // Returns what an entry's cell says: "" for a no-op, "x=1", or "x=2 if x=1" for a compare-and-swap.
 std::string cell_command(const raft::Entry& entry);

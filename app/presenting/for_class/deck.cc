@@ -5,6 +5,7 @@
 
 #include "app/pictures/class_picture/exhibit.h"
 #include "app/pictures/signs/kept_entries.h"
+#include "app/presenting/for_class/subject.h"
 #include "app/presenting/live/snapshot_remark.h"
 #include "app/support/files/image.h"
 #include "app/support/words/tr.h"
@@ -65,7 +66,13 @@ picture::Paragraph runs_of_slide_block(const lesson::Block& block) {
   return runs;
 }
 
+// A question keeps the cluster in sight.
+bool is_text_slide(const story::Scene& scene) {
+  return scene.kind == SceneKind::kStep && shows_value(scene.focus, "text");
+}
+
 SharedExhibit exhibit_of_scene(const story::Scene& scene, const story::Outline& outline) {
+  if (is_text_slide(scene)) return text_slide_of(scene, outline.names);
   SharedExhibit figure = scene.figure ? exhibit_of_figure(*scene.figure, outline) : SharedExhibit();
   if (scene.slide_text.empty()) return figure;
   picture::OwnSlide slide;
@@ -151,6 +158,14 @@ picture::Paragraph runs_of(const lesson::Text& text, const std::vector<std::stri
   return runs;
 }
 
+SharedExhibit text_slide_of(const story::Scene& scene, const std::vector<std::string>& names) {
+  if (!is_text_slide(scene)) return {};
+  picture::OwnSlide slide;
+  for (const lesson::Text& paragraph : scene.text)
+    slide.passages.push_back({{runs_of(paragraph, names)}});
+  return SharedExhibit(Exhibit{std::move(slide)});
+}
+
 picture::Words words_of(const story::Scene& scene, const std::vector<std::string>& names) {
   const auto renamed = [&names](const std::string& text) {
     return lesson::with_names(text, names);
@@ -162,7 +177,9 @@ picture::Words words_of(const story::Scene& scene, const std::vector<std::string
     if (right && !option.comment.empty())
       words.text.push_back(runs_of(scene.with_styles(option.comment), names));
   }
-  for (const lesson::Text& paragraph : scene.text) words.text.push_back(runs_of(paragraph, names));
+  for (const lesson::Text& paragraph : scene.text) {
+    if (!is_text_slide(scene)) words.text.push_back(runs_of(paragraph, names));
+  }
   for (const lesson::Text& text : scene.styled) words.styled.push_back(runs_of(text, names));
   return words;
 }

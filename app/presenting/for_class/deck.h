@@ -18,6 +18,9 @@ namespace presenting {
 picture::Paragraph runs_of(const lesson::Text& text, const std::vector<std::string>& names);
 // The words of a scene, without the progress bar. `names` are those of Outline::names.
 picture::Words words_of(const story::Scene& scene, const std::vector<std::string>& names);
+// After `show text`, a step's words take the stage. Any other scene has no such exhibit.
+picture::SharedExhibit text_slide_of(const story::Scene& scene,
+                                     const std::vector<std::string>& names);
 
 class Deck {
  public:

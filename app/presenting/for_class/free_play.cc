@@ -18,12 +18,6 @@ namespace {
 // A violation has the headline for this long, because the events that follow it matter less.
 constexpr sim::Duration kViolationStays = sim::ticks(2);
 
-// The checker's own sentence, unless that quotes the numbers of events.
-words::Phrase violation_rule(const check::Violation& violation) {
-  if (violation.property != check::Property::kLinearizability) return violation.text;
-  return words::phrase("Each answer must be one that a single store could have given");
-}
-
 }  // namespace
 
 // A stale read is found some time after it has happened, so its time counts from then. The
@@ -95,20 +89,10 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
   if (stage.alarm())
     subject.news_after = stage.alarm()->event - (broken && stage.alarm()->event > 0 ? 1 : 0);
   subject.clients = subject.client_traffic = !setting.proves_drawing;
-  const picture::Highlight cell{news.entry.value, news.entry.value,
-                                news.entry.value == 0 ? raft::kNoNode : news.node};
-  // The count is about the entry of the headline, if that has one.
-  if (const sim::NodeView* teller = stage.view().node(cell.row);
-      teller != nullptr && subject.counts_oldest) {
-    subject.counts_oldest = false;
-    if (const raft::EntryPtr entry = entry_of(*teller, cell.last))
-      subject.counted = {cell.last, entry->term};
-  }
+  count_for_news(news, stage.view(), subject);
   content_ = content_of(stage, subject);
   keep_room(drawn);
-  const picture::Node* node = content_.node(cell.row);
-  if (!broken && node != nullptr && node->log && node->log->stretch_at(cell.last) != nullptr)
-    content_.highlights.push_back(cell);
+  if (!broken) mark_entry_of_news(news, content_);
   // A reason would say which rule a hidden mistake breaks.
   if (!broken && !setting.hides_mistakes) add_reasons(news, setting.names, content_);
 

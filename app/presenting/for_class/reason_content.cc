@@ -4,6 +4,8 @@
 #include <map>
 #include <utility>
 
+#include "app/presenting/for_class/content_parts.h"
+#include "app/simulation/analysis/facts.h"
 #include "app/simulation/decisions/decision.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/node_names.h"
@@ -19,6 +21,27 @@ void mark_entry(raft::NodeId node, raft::Index index, picture::Content& content)
   if (shown != nullptr && shown->log && index.value > shown->log->compacted &&
       std::count(content.highlights.begin(), content.highlights.end(), cell) == 0)
     content.highlights.push_back(cell);
+}
+
+// The message that the decision has answered stands at its receiver, and a lost one where it ended.
+void add_input(const Stage& stage, const Decision& decision, picture::Content& content) {
+  const decisions::Letter& letter = decision.letter;
+  if (letter.id == 0 || letter.from.client + letter.to.client != 0) return;
+  const sim::Fact* end = last_fact(stage, [&letter](const sim::Fact& fact) {
+    return fact.message == letter.id &&
+           (fact.kind == sim::FactKind::kReceive || fact.kind == sim::FactKind::kDrop);
+  });
+  const auto is_on_its_link = [&letter](const picture::Message& one) {
+    return one.from == letter.from.node && one.to == letter.to.node &&
+           one.kind != picture::MessageKind::kDot;
+  };
+  if (end == nullptr || std::ranges::any_of(content.messages, is_on_its_link)) return;
+  picture::Message input = arrived_message(*end);
+  if (end->kind == sim::FactKind::kDrop) {
+    input.passage = picture::Passage::kLost;
+    input.share = 0.5F;
+  }
+  content.messages.push_back(std::move(input));
 }
 
 }  // namespace
@@ -94,6 +117,39 @@ void add_reasons(const News& news, const std::vector<std::string>& names,
     if (sender != nullptr && shows_entry(*sender, reason.other_entry))
       mark_entry(sender->id, reason.other_entry.index, content);
   }
+}
+
+void count_for_news(const News& news, const sim::ClusterView& view, Subject& subject) {
+  const sim::NodeView* teller = view.node(news.node);
+  if (teller == nullptr || news.entry.value == 0 || !subject.counts_oldest) return;
+  subject.counts_oldest = false;
+  if (const raft::EntryPtr entry = entry_of(*teller, news.entry.value))
+    subject.counted = {news.entry.value, entry->term};
+}
+
+void mark_entry_of_news(const News& news, picture::Content& content) {
+  const picture::Node* node = content.node(news.node);
+  if (node != nullptr && node->log && node->log->stretch_at(news.entry.value) != nullptr)
+    content.highlights.push_back({news.entry.value, news.entry.value, news.node});
+}
+
+picture::Content content_of_news(const Stage& stage, const News& news, Subject subject) {
+  if (news.decision == nullptr) return content_of(stage, subject);
+  subject.counts_winner = subject.counts_winner || news.change == decisions::Weight::kLeader;
+  count_for_news(news, stage.view(), subject);
+  // An order or a read's heartbeat has no word of its own, unless its link is pointed at.
+  for (const sim::MessageView& message : stage.view().messages) {
+    const sim::Fact* cause = analysis::find_fact(stage.facts(), message.cause);
+    if (cause != nullptr && cause->event == news.told.event && message.from == news.decision->who &&
+        message.to.client == 0 && news.change != decisions::Weight::kLeaderCommits)
+      subject.pointed.links.emplace_back(message.from.node, message.to.node);
+  }
+  picture::Content content = content_of(stage, subject);
+  add_input(stage, *news.decision, content);
+  if (subject.form == picture::Form::kRing) return content;
+  if (content.highlights.empty()) mark_entry_of_news(news, content);
+  if (!subject.hides_mistakes) add_reasons(news, subject.names, content);
+  return content;
 }
 
 }  // namespace presenting

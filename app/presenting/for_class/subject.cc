@@ -53,6 +53,7 @@ Subject subject_of(const lesson::Focus& focus, picture::Form form) {
           .only_named_clients = only,
           .hides_counts = (only || terms) && !shows("count") && !shows("election"),
           .counts_winner = shows("election"),
+          .as_stop = shows("decision"),
           .only_terms = terms};
 }
 

@@ -34,6 +34,7 @@ struct Subject {
   // Lost messages, answers to clients and violations are news if they come after this event.
   std::uint64_t news_after = 0;
   bool hides_mistakes = false;
+  bool as_stop = false;         // after `show decision`: each client stays while it waits
   bool of_drawn_logs = false;   // free play leaves out commands, and keeps the answers to a vote
   bool only_terms = false;      // the picture leaves out commands, clients and cuts
   double ticks_per_second = 0;  // of a live picture; 0: time stands still

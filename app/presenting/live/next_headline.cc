@@ -102,8 +102,13 @@ bool is_incomplete(session::Session& session, const std::vector<Decision>& stop)
 }  // namespace
 
 void complete_stop(session::Session& session) {
-  std::vector<Decision> stop = newest_stop(told_run(session));
-  while (!stop.empty() && is_incomplete(session, stop) && session.step_event()) {
+  complete_stop(session, newest_stop(told_run(session)), UINT64_MAX);
+}
+
+void complete_stop(session::Session& session, std::vector<Decision> stop,
+                   std::uint64_t last_event) {
+  while (!stop.empty() && session.position().events < last_event && is_incomplete(session, stop) &&
+         session.step_event()) {
     if (stop_of_event(session, false) == nullptr) continue;
     const Decision first = stop.back();
     for (const Decision& one : session.decided()->decisions) {

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <vector>
 
 #include "app/explaining/explain/situation.h"
 #include "app/presenting/idle_skip.h"
@@ -19,6 +20,9 @@ inline const sim::ClusterView& view_in(Venue& venue) {
 // Lets the messages of the stop that has just been decided leave, and further nodes give the same
 // answer. None of those messages arrives meanwhile.
 void complete_stop(session::Session& session);
+// The same for these decisions. It runs no event after `last_event`.
+void complete_stop(session::Session& session, std::vector<decisions::Decision> stop,
+                   std::uint64_t last_event);
 // Goes to the latest stop or command before the one that is shown, or else to the start.
 Status go_to_previous_stop(Venue& venue);
 

@@ -7,7 +7,6 @@ raftarium_library(analysis
   elections.cc
   entries.cc
   entry_history.cc
-  entry_lives.cc
   facts.cc
   followers.cc
   idle_commands.cc

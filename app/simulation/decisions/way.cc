@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/simulation/decisions/snapshot_track.h"
+#include "app/simulation/decisions/sorts.h"
 #include "app/simulation/decisions/words.h"
 #include "app/simulation/teller/labels.h"
 
@@ -18,22 +19,8 @@ using words::phrase;
 using Decisions = std::vector<Decision>;
 using EndEvent = std::optional<std::uint64_t>;  // none: the thread has not ended
 
-bool has_written(const Decision& decision, Kinds any) {
-  return std::any_of(decision.writes.begin(), decision.writes.end(),
-                     [any](const Write& write) { return any.has_any(write.value.kind); });
-}
-bool is_append(const Decision& decision) {
-  return has_written(decision, kLog) && !decision.entries.empty();
-}
-bool is_install(const Decision& decision) {
-  return has_written(decision, kLog) && has_written(decision, kFirst);
-}
 bool is_setback(const Decision& decision) {
   return decision.rank() == Rank::kSetback || decision.rank() >= Rank::kRefusal;
-}
-bool is_victory(const Decision& decision) {
-  const Write* role = decision.write_of(kRole);
-  return role != nullptr && role->now == static_cast<std::uint64_t>(raft::Role::kLeader);
 }
 
 std::optional<Decision> first_of(const Decisions& all, const Reader::Fits& fits) {

@@ -40,13 +40,12 @@ target_link_libraries(lesson PUBLIC images session PRIVATE PkgConfig::MD4C)
 
 # A library of its own, because the lesson pages have no room for it in their download.
 raftarium_library(lesson_outline COLD
-  outline/bursts.cc
-  outline/chronicle.cc
   outline/decision.cc
-  outline/lost_elections.cc
+  outline/moving.cc
   outline/outline.cc
   outline/played.cc
   outline/premise.cc
   outline/trimmed_steps.cc
+  outline/turns.cc
   outline/wall_check.cc)
 target_link_libraries(lesson_outline PUBLIC lesson)

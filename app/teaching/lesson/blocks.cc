@@ -260,14 +260,14 @@ Result<FocusItem> read_focus_item(std::string_view text) {
     wrong = "there is no panel '" + characters::shortened(rest, 40) + "'; there is";
     for (const std::string_view panel : kPanels) wrong += " " + std::string(panel);
   } else if (word == "show") {
-    constexpr std::array<std::string_view, 14> kValues = {
-        "commit", "match",    "vote",    "timer",   "held",    "count", "only",
-        "terms",  "election", "message", "members", "timeout", "term",  "nodes"};
+    constexpr std::array<std::string_view, 18> kValues = {
+        "commit",  "match",   "vote",    "timer", "held",  "count", "only", "terms", "election",
+        "message", "members", "timeout", "term",  "nodes", "ring",  "rows", "text",  "decision"};
     item.kind = FocusKind::kShow;
     item.panel = std::string(rest);
     if (std::find(kValues.begin(), kValues.end(), rest) != kValues.end()) return item;
     const std::string_view value = take_word(rest);
-    if (value == "premise") {
+    if (value == "premise" || value == "decision") {
       item.panel = value;
       item.index = rest.empty() ? 1 : scenario::to_number(rest).value_or(0);
       if (item.index != 0) return item;
@@ -283,7 +283,7 @@ Result<FocusItem> read_focus_item(std::string_view text) {
     }
     wrong =
         "show expects commit, match, vote, timer, timeout, held, count, election, members, nodes, "
-        "message, key NAME, premise COUNT, term, only or terms";
+        "message, decision EVENT, ring, rows, text, key NAME, premise COUNT, term, only or terms";
   } else {
     wrong = "expected node nX, link nX->nY, log INDEX, panel NAME or show VALUE, found '" +
             characters::shortened(text, 40) + "'";

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 
 #include "app/teaching/lesson/cover.h"
 
@@ -40,6 +41,14 @@ inline std::uint64_t event_of_opened_message(const Focus& focus) {
     if (item.panel == "message") return item.index;
   }
   return 0;
+}
+
+// Returns the event in `show decision 995`, and 0 for `show decision` alone.
+inline std::optional<std::uint64_t> shown_decision(const Focus& focus) {
+  for (const FocusItem& item : focus.items) {
+    if (item.panel == "decision") return item.index;
+  }
+  return std::nullopt;
 }
 
 // Like covers_at(), but a question that follows at once is no reason to hide the forecasts. They

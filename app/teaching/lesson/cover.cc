@@ -37,21 +37,23 @@ Coming coming(const Lesson& lesson, std::size_t step, std::size_t part) {
   return out;
 }
 
-bool says_on_no_disk(const scenario::Predicate& predicate) {
+bool says_copies_go(const scenario::Predicate& predicate) {
   const scenario::Predicate::What& what = predicate.what;
   if (const auto* all = std::get_if<scenario::And>(&what)) {
     return std::any_of(all->operands.begin(), all->operands.end(),
-                       [](const scenario::PredicatePtr& one) { return says_on_no_disk(*one); });
+                       [](const scenario::PredicatePtr& one) { return says_copies_go(*one); });
   }
   const auto* disks = std::get_if<scenario::DisksAre>(&what);
-  return disks != nullptr && disks->comparison == scenario::Comparison::kEqual && disks->value == 0;
+  return disks != nullptr &&
+         (disks->comparison == scenario::Comparison::kLess ||
+          (disks->comparison == scenario::Comparison::kEqual && disks->value == 0));
 }
 
 // True if `next` or a later question has the option that an entry is lost. The window marks such
 // an entry as soon as it cannot stay, which may be many steps before the question.
 bool asks_about_a_loss(const Lesson& lesson, const Predict& next) {
   const auto is_loss = [](const Choice& choice) {
-    return choice.holds && says_on_no_disk(*choice.holds);
+    return choice.holds && says_copies_go(*choice.holds);
   };
   const std::vector<const Predict*> all = parts_of<Predict>(lesson.steps);
   return std::any_of(all.begin(), all.end(), [&](const Predict* question) {

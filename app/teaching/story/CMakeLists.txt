@@ -13,6 +13,7 @@ raftarium_library(story COLD
   document/document_frame.cc
   document/document_questions.cc
   document/document_run.cc
+  document/kept_words.cc
   document/own_question.cc
   document/source.cc
   document/step_form.cc
@@ -23,12 +24,10 @@ raftarium_library(story COLD
   drafting/draft.cc
   drafting/draft_text.cc
   drafting/picking.cc
-  drafting/point_steps.cc
+  drafting/plan.cc
   drafting/proof_draft.cc
   played/blame.cc
-  played/contest.cc
   played/moment.cc
-  played/moving.cc
   played/passage.cc
   points/find_clients.cc
   points/find_elections.cc
@@ -38,6 +37,7 @@ raftarium_library(story COLD
   points/find_writes.cc
   points/finding.cc
   points/order.cc
+  points/own_point.cc
   points/point.cc
   points/point_sentence.cc
   points/point_words.cc
@@ -57,15 +57,7 @@ raftarium_library(story COLD
   questions/questions.cc
   questions/tasks.cc
   telling/close_up_words.cc
-  telling/election_words.cc
-  telling/log_words.cc
-  telling/machine_words.cc
-  telling/notes.cc
   telling/plot.cc
-  telling/request_words.cc
-  telling/standing.cc
   telling/telling.cc
-  telling/violation_words.cc
-  telling/wording.cc
-  telling/write_words.cc)
-target_link_libraries(story PUBLIC lesson_outline step PRIVATE experiment explain why)
+  telling/wording.cc)
+target_link_libraries(story PUBLIC presenting PRIVATE experiment)

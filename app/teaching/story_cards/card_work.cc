@@ -221,6 +221,7 @@ void CardWork::start_drafting() {
                               .file = options_.file,
                               .points = next_.drafted,
                               .name = options_.name,
+                              .close_ups = options_.close_ups,
                               .later = &blames_};
   for (std::size_t i = 0; i < next_.commands.size(); ++i) {
     if (next_.commands[i].use == CommandUse::kByChance)

@@ -57,7 +57,13 @@ struct StoryOffer::State {
     if (ended && !*ended) return;
     // After an error, the card for everything meets the same one, and reports it.
     scan_failed = !ended;
-    const story::FoundPoints found = ended ? scan->points() : story::FoundPoints{};
+    story::FoundPoints found = ended ? scan->points() : story::FoundPoints{};
+    if (options.own) {
+      constexpr std::size_t kMostInFront = 3;
+      found.all.insert(found.all.begin(), *options.own);
+      found.in_front = std::min(found.in_front + 1, kMostInFront);
+      found.preselected = 0;
+    }
     scan.reset();
     for (const story::Point& point : found.all)
       cards.push_back(std::make_unique<CardWork>(whole, options, std::vector{point}));

@@ -87,6 +87,8 @@ struct StoryOfferOptions {
   std::optional<std::size_t> questions{};  // for story::DraftOptions. None: as many as usual
   std::string file{};                      // likewise
   std::string name{};                      // of the run, for a draft without a point
+  bool close_ups = true;                   // likewise
+  std::optional<story::Point> own{};       // from story::own_point(). It gets the first card
   bool only_chosen = false;                // the other cards stay waiting
 };
 

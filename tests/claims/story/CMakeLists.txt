@@ -1,7 +1,6 @@
 # The claims link nothing that tells a run. Only the tests that fetch the sentences do.
 raftarium_test_library(story_claims
   client_outcomes.cc
-  close_up_claims.cc
   command_claims.cc
   election_claims.cc
   election_outcomes.cc
@@ -21,6 +20,7 @@ raftarium_test_library(story_claims
   slips.cc
   standing_claims.cc
   step_claims.cc
+  stop_claims.cc
   write_claims.cc
   LIBS claims scene)
 
@@ -30,5 +30,6 @@ raftarium_test(story_claims_tests
   draft_check.cc
   drafts_test.cc
   pictures_test.cc
+  slides_test.cc
   slips_test.cc
-  LIBS story_claims situation_claims story story_cards explain exporter)
+  LIBS story_claims caption_claims chain_claims class_claims situation_claims story story_cards explain exporter)

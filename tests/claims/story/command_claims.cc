@@ -33,27 +33,7 @@ bool is_percent(const std::optional<sim::Ratio>& share, std::uint64_t percent) {
 }
 
 void add_member_commands(StoryBook& book) {
-  command<sim::Campaign>(
-      book, {"{1} is told to start an election", "{1} is told to start another election."},
-      kAtNode);
-  book.claim(
-      "{1} are told to start an election at the same time.", [](const Said& said, Reading& r) {
-        const auto are_told_at = [&](const KnownRun::Given& first) {
-          return r.has(first.event) && std::ranges::all_of(said.nodes(1), [&](NodeId id) {
-                   return r.tells([&](const KnownRun::Given& given) {
-                     const auto* campaign = std::get_if<sim::Campaign>(&given.command);
-                     return campaign != nullptr && campaign->node == id && given.at == first.at;
-                   });
-                 });
-        };
-        return std::ranges::count_if(r.run->given(), are_told_at) > 0;
-      });
-  book.claim("{1} ask for votes at the same time", [](const Said& said, Reading& r) {
-    return std::ranges::all_of(said.nodes(1), [&](NodeId id) {
-      return r.node(id).role == sim::RoleName::kCandidate ||
-             r.node(id).role == sim::RoleName::kPreCandidate;
-    });
-  });
+  command<sim::Campaign>(book, {"{1} is told to start an election"}, kAtNode);
   command<sim::Transfer>(
       book, {"A handover to {1} is requested", "The leader is asked to hand over to {1}"}, kAtNode);
   command<sim::ForgetLeader>(book, {"{1} is told to forget its leader"}, kAtNode);
@@ -172,8 +152,7 @@ void add_message_commands(StoryBook& book) {
   command<sim::Hold>(book, {"Messages from {1} to {2} are held back"}, kOnLink);
   command<sim::Release>(book, {"Messages travel again"}, kAny);
   command<sim::Release>(book, {"Messages from {1} to {2} are no longer held back"}, kOnLink);
-  command<sim::Deliver>(
-      book, {"A message arrives", "Messages arrive", "One message is delivered at once"}, kAny);
+  command<sim::Deliver>(book, {"A message arrives", "One message is delivered at once"}, kAny);
   command<sim::Drop>(book, {"A message is lost", "The network loses one message"}, kAny);
   // `kind` is the fact that the command makes. The sentence has the sender at the place `from`.
   const auto of_message = [&](std::string_view key, FactKind kind, std::size_t what,
@@ -195,9 +174,6 @@ void add_message_commands(StoryBook& book) {
   };
   of_message("{1} receives {2} from {3}", FactKind::kReceive, 2, 3, 1);
   of_message("{1} from {2} to {3} is lost", FactKind::kDrop, 1, 2, 3);
-  book.states_nothing(
-      {"A node votes for the first candidate that asks, unless that log is behind."});
-  book.states_nothing({"Neither side is told. A sender that gets no answer can only try again."});
   command<sim::Duplicate>(book, {"A message is doubled", "The network makes a copy of one message"},
                           kAny);
   command<sim::DelayBy>(book, {"A message is late"}, kAny);
@@ -265,15 +241,6 @@ void add_setting_commands(StoryBook& book) {
                           {"Check-quorum is switched on",
                            "A leader now checks regularly whether a majority still answers it"},
                           switches("check-quorum"));
-  // A node that refuses says so in the event of the command.
-  const auto refuses = [](const Said& said, const Reading& r) {
-    return nullptr != r.fact([&](const Fact& fact) {
-      return fact.kind == FactKind::kNote && fact.node == said.node(1) &&
-             std::ranges::any_of(r.run->given(),
-                                 [&](const auto& given) { return given.event == fact.event; });
-    });
-  };
-  book.claim("{1} refuses.", refuses);
   const auto sets = [](const Said& said, const sim::SetOption& given, NodeId node) {
     return given.node == node && given.key == said.text(1) && shows(said.text(2), given.value);
   };

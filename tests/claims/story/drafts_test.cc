@@ -51,6 +51,7 @@ TEST(StoryClaims, EachTemplateHasAClaim) {
   told.merge(templates_in(
       {"app/teaching/story", "app/explaining/explain/obstacle_words.cc", "app/explaining/why"}));
   told.merge(templates_of_teller());
+  told.merge(templates_in({"app/presenting"}));
   told.insert("The leader {1} crashes");
   EXPECT_EQ(book.outdated(told), "");
 }
@@ -75,7 +76,7 @@ TEST(StoryClaims, HoldForAWriteAfterABootFromDiskImages) {
     ASSERT_TRUE(run.execute(*scenario::parse_statement(line)));
   const Record record(run.recording());
   EXPECT_EQ(record.entries_of(record.requests().at(0)), (Entries{{4, 2}}));
-  EXPECT_NE(story::draft(run.recording(), {})->find("as entry 4"), std::string::npos);
+  EXPECT_NE(story::draft(run.recording(), {})->find("appends entry 4"), std::string::npos);
   StoryBook book = story_book();
   EXPECT_EQ(false_claims(book, {"", run.recording()}), "");
 }
@@ -104,8 +105,7 @@ TEST(StoryClaims, HoldAfterTheFirstFiveMinutes) {
     const claims::Run run = first_five_minutes(seed);
     EXPECT_EQ(false_claims(book, run), "") << run.scenario;
     const std::string draft = *story::draft(run.recording, {.questions = 3});
-    EXPECT_EQ(draft.find("The cluster loses “x=3”"), std::string::npos) << run.scenario;
-    retried += draft.find("drops its copy of “x=3”") != std::string::npos ? 1U : 0U;
+    retried += draft.contains("removes its entries") ? 1U : 0U;
   }
   EXPECT_GE(retried, 4U);
 }

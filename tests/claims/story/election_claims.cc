@@ -71,77 +71,12 @@ void add_leader_claims(StoryBook& book) {
   book.claim("{1} leads term {2}", [](const Said& said, Reading& r) {
     return leads_term(r, r.names(said.node(1)), said.number(2));
   });
-  const auto win_of = [](const Said& said, const Reading& r) {
-    return r.fact([&](const Fact& fact) { return is_win(fact) && fact.node == said.node(1); });
-  };
-  book.quotation("{1} wins as soon as it has the votes of {2}.", [=](const Said& said, Reading& r) {
-    return win_of(said, r) != nullptr && is_true_count(said.clause(2), *r.run, *win_of(said, r));
-  });
-  book.claim("{1} is the only voter, so it wins at once.", [=](const Said& said, Reading& r) {
-    const Fact* win = win_of(said, r);
-    return win != nullptr && r.run->node(win->node, win->event - 1).members.voters == said.nodes(1);
-  });
-  for (const bool ordered : {false, true}) {
-    book.claim(ordered ? "{1} does not wait for its timer."
-                       : "The timer of {1} ran out, so it asked for votes.",
-               [ordered](const Said& said, Reading& r) {
-                 const Fact* win = r.fact(
-                     [&](const Fact& fact) { return is_win(fact) && fact.node == said.node(1); });
-                 return win != nullptr && was_ordered(r, *win) == ordered;
-               });
-  }
-  book.claim("{1} can vote for {2}, because the log of {2} ends with a newer term.",
-             [](const Said& said, Reading& r) {
-               const Fact& win = last_win(r);
-               return std::ranges::all_of(said.nodes(1), [&](NodeId voter) {
-                 return r.node(voter).vote == win.node && win.node == said.node(2) &&
-                        r.run->node(voter, r.from.events).last_entry().term <
-                            r.run->node(win.node, win.event - 1).last_entry().term;
-               });
-             });
-  book.claim("A new leader begins with a no-op.", [](const Said&, Reading& r) {
-    const raft::EntryPtr first = r.node(r.leader()).entry(1);
-    return first != nullptr && first->data.empty();
-  });
-  book.claim("{1} tells {2} to take over", [](const Said& said, Reading& r) {
-    return nullptr != r.fact([&](const Fact& fact) {
-      return fact.kind == FactKind::kSend && fact.message_type == "timeout-now" &&
-             fact.node == said.node(1) && fact.to.node == said.node(2);
-    });
-  });
-  book.claim("{1} has made sure that {2} has its whole log, so that nothing is lost.",
-             [](const Said& said, Reading& r) {
-               return r.run->holds(said.node(2), r.node(said.node(1)).last_entry(), r.now());
-             });
   book.claim("{1} wins the election of term {2}.",
              [](const Said& said, Reading& r) { return wins(r, said.node(1), said.number(2)); });
-  book.claim("Now there are two leaders: {1} and {2}", [](const Said& said, Reading& r) {
-    r.names(said.node(2));
-    return r.run->leaders(r.now()).size() == 2 && said.node(1) != said.node(2) &&
-           r.node(said.node(1)).leads() && r.node(said.node(2)).leads();
-  });
   book.claim("{1} is paused, so it still takes itself for the leader of term {2}.",
              [](const Said& said, Reading& r) {
                return leads_term(r, said.node(1), said.number(2)) &&
                       r.node(said.node(1)).state == sim::NodeState::kPaused;
-             });
-  for (const char* key : {"{1} leads term {2}.", "In the end, {1} leads term {2}"}) {
-    book.claim(key, [](const Said& said, Reading& r) {
-      return leads_term(r, said.node(1), said.number(2));
-    });
-  }
-  book.claim("{1} still acts as leader of term {2}.", [](const Said& said, Reading& r) {
-    return leads_term(r, said.node(1), said.number(2)) && r.node(said.node(1)).runs();
-  });
-  book.claim("Both {1} and {2} lead term {3}.", [](const Said& said, Reading& r) {
-    return said.node(1) != said.node(2) && leads_term(r, said.node(1), said.number(3)) &&
-           leads_term(r, said.node(2), said.number(3));
-  });
-  book.claim("{1} has not heard of term {2}, so it still acts as leader of term {3}.",
-             [](const Said& said, Reading& r) {
-               return leads_term(r, said.node(1), said.number(3)) &&
-                      r.node(r.run->leader(r.now())).term == said.number(2) &&
-                      r.node(said.node(1)).runs() && !has_heard_of(r, said.node(1), said.number(2));
              });
   book.claim("{1} has not heard of the new term, so it still acts as leader.",
              [](const Said& said, Reading& r) {
@@ -171,111 +106,18 @@ void add_step_down_claims(StoryBook& book) {
     });
   };
   because("{1} steps down", std::nullopt);
-  because("{1} steps down, because it has lost its majority", kQuorumLost);
-  because(
-      "No majority has answered {1} for an election timeout. With check-quorum, such a leader "
-      "gives up.",
-      kQuorumLost);
-  because("{1} is no longer a voter, and steps down", kRemovedFromConfig);
-  book.claim("It has led until this change was committed. Now the voters need a new leader.",
-             [](const Said&, Reading& r) {
-               return !votes_in(r.node(r.memory->node).members, r.memory->node);
-             });
-  book.claim("{1} steps down, because {2} has a higher term", [](const Said& said, Reading& r) {
-    const Fact* down = step_down(r, said.node(1), kHigherTermSeen);
-    return down != nullptr && down->core.peer == said.node(2) &&
-           down->term.value > r.run->node(down->node, down->event - 1).term;
-  });
-  book.claim("{1} learns of term {2} from {3}.", [](const Said& said, Reading& r) {
-    const Fact* down = step_down(r, said.node(1), kHigherTermSeen);
-    return down != nullptr && down->term.value == said.number(2) && down->core.peer == said.node(3);
-  });
-  book.claim("Now no node leads.",
-             [](const Said&, Reading& r) { return r.run->leaders(r.now()).empty(); });
   book.states_nothing({"a newer term beats an older one"});
-}
-
-bool runs_as(const Reading& r, NodeId id, raft::Role role) {
-  const Fact* start = r.run->last(0, r.now(), [&](const Fact& fact) {
-    return fact.kind == FactKind::kRole && fact.node == id && fact.role == role;
-  });
-  return start != nullptr && start->term.value == r.node(id).term && !r.node(id).leads();
-}
-
-bool refuse(const Reading& r, const std::vector<NodeId>& voters, NodeId candidate,
-            raft::Reason reason) {
-  return std::ranges::all_of(voters, [&](NodeId voter) {
-    return nullptr != r.run->last(0, r.now(), [&](const Fact& fact) {
-      return fact.kind == FactKind::kVote && fact.node == voter && fact.core.peer == candidate &&
-             fact.core.reason == reason &&
-             (fact.core.pre_vote || fact.term.value == r.node(candidate).term);
-    });
-  });
 }
 
 void add_no_winner_claims(StoryBook& book) {
   using enum raft::Role;
-  book.claim("{1} cannot win, and keeps its term", [](const Said& said, Reading& r) {
-    return runs_as(r, r.names(said.node(1)), kPreCandidate) &&
-           !r.run->can_win(said.node(1), r.now());
-  });
-  book.claim("{1} cannot win, but its term rises to {2}", [](const Said& said, Reading& r) {
-    return runs_as(r, r.names(said.node(1)), kCandidate) &&
-           r.node(said.node(1)).term == said.number(2) && !r.run->can_win(said.node(1), r.now());
-  });
-  book.claim("It reaches only {1} of {2} voters, counting itself.",
-             [](const Said& said, Reading& r) {
-               return r.reaches(r.memory->node, said.number(1), said.number(2));
-             });
-  for (const char* key :
-       {"{1} is refused, because its log is behind", "{1} asks for votes, but has no majority"}) {
-    book.claim(key, [](const Said& said, Reading& r) {
-      return runs_as(r, r.names(said.node(1)), kCandidate) ||
-             runs_as(r, said.node(1), kPreCandidate);
-    });
-  }
-  book.claim("It gets no vote from {1}.", [](const Said& said, Reading& r) {
-    return refuse(r, said.nodes(1), r.memory->node, raft::Reason::kLogOlder);
-  });
-  book.claim("It is a follower again.", [](const Said&, Reading& r) {
-    return r.node(r.memory->node).role == sim::RoleName::kFollower;
-  });
-  book.claim("The votes of term {1} are split",
-             [](const Said& said, Reading& r) { return is_split(r, said.number(1)); });
-  book.claim("{1} gets no vote from {2}, because a node has only one vote in each term.",
-             [](const Said& said, Reading& r) {
-               return refuse(r, said.nodes(2), said.node(1), raft::Reason::kAlreadyVoted);
-             });
   book.states_nothing(
       {"With pre-vote, a node raises its term only if a majority would vote for it.",
-       "Each time that its timer runs out, it starts an election in a new term.",
        "A node refuses a candidate whose log is behind its own.",
-       "Without a majority, a candidate waits for a new random timeout.",
        "A candidate needs the votes of a majority."});
 }
 
-bool gets_votes(const Reading& r, NodeId candidate, std::uint64_t votes, std::uint64_t of) {
-  const auto given = std::ranges::count_if(r.run->running(r.now()), [&](NodeId voter) {
-    return r.node(voter).term == r.node(candidate).term && r.node(voter).vote == candidate;
-  });
-  return std::cmp_equal(given, votes) && r.node(r.names(candidate)).members.voters.size() == of;
-}
-
 void add_contest_claims(StoryBook& book) {
-  for (const char* key : {"{1} gets {2} of {3} votes.", "{1} each get {2} of {3} votes."}) {
-    book.claim(key, [](const Said& said, Reading& r) {
-      return std::ranges::all_of(said.nodes(1), [&](NodeId id) {
-        return gets_votes(r, id, said.number(2), said.number(3));
-      });
-    });
-  }
-  book.claim("A leader needs {1}, and no node votes twice.", [](const Said& said, Reading& r) {
-    return r.node(r.memory->node).members.voters.size() / 2 + 1 == said.number(1);
-  });
-  book.claim("Both {1} and {2} lead term {3}", [](const Said& said, Reading& r) {
-    return said.node(1) != said.node(2) && leads_term(r, said.node(1), said.number(3)) &&
-           leads_term(r, said.node(2), said.number(3));
-  });
   // The winners of the term stand in the memory as the question's nodes.
   book.claim("How many leaders does term {1} get?", [](const Said& said, Reading& r) {
     for (const Fact& fact : r.run->facts()) {
@@ -289,8 +131,7 @@ void add_contest_claims(StoryBook& book) {
       return r.is_marked(r.memory->option.size() == count);
     });
   }
-  for (const char* key :
-       {"So each of them counts a majority.", "A node votes for both, so both count a majority."}) {
+  for (const char* key : {"A node votes for both, so both count a majority."}) {
     book.claim(key, [](const Said&, Reading& r) {
       return r.run->leaders(r.now()).size() == 2 &&
              std::ranges::any_of(r.run->violations(), [&](const check::Violation& one) {
@@ -348,8 +189,6 @@ void add_who_leads_claims(StoryBook& book) {
     return r.is_marked(r.run->leaders(r.now()).size() == 2 && one_leads(r, said.nodes(1)) &&
                        one_leads(r, said.nodes(2)));
   });
-  book.claim("{1} no longer acts as leader.",
-             [](const Said& said, Reading& r) { return !r.node(said.node(1)).leads(); });
   book.claim("{1} is told to start an election, and does not wait for its timer.",
              [](const Said& said, Reading& r) {
                return last_win(r).node == said.node(1) && was_ordered(r, last_win(r));
@@ -421,27 +260,6 @@ void add_election_claims(StoryBook& book) {
   add_contest_claims(book);
   add_who_leads_claims(book);
   add_vote_claims(book);
-  book.claim("Term {1} had no winner.", [](const Said& said, Reading& r) {
-    return winner_of(*r.run, said.number(1)) == raft::kNoNode;
-  });
-  book.claim("The terms {1} to {2} had no winner.", [](const Said& said, Reading& r) {
-    return std::ranges::none_of(facts_of(*r.run, raft::Role::kLeader), [&](const Fact* win) {
-      return said.number(1) <= win->term.value && win->term.value <= said.number(2);
-    });
-  });
-  book.claim("Its log still has “{1}”.", [](const Said& said, Reading& r) {
-    return std::ranges::any_of(r.run->labels(), [&](const auto& one) {
-      return shows(said.text(1), one.second) && r.run->holds(r.leader(), one.first, r.now());
-    });
-  });
-  book.claim("The timer of {1} runs out next", [](const Said& said, Reading& r) {
-    const Fact* next = r.run->first(r.now() + 1, r.run->end(), [](const Fact& fact) {
-      return fact.core.reason == raft::Reason::kElectionTimeout;
-    });
-    return next != nullptr && next->node == said.node(1);
-  });
-  book.states_nothing(
-      {"Each node draws its timeout at random, so the timers seldom run out together."});
 }
 
 }  // namespace claims

@@ -87,6 +87,10 @@ RunOutcomes second_leaders(const KnownRun& run) {
 
 RunOutcomes split_votes(const KnownRun& run) {
   std::map<std::uint64_t, RunOutcome> terms;
+  // A node may have stood before the boot, in the run that left its disk image.
+  for (const NodeId id : run.nodes(0)) {
+    if (run.node(id, 0).vote == id) terms[run.node(id, 0).term].nodes.push_back(id);
+  }
   for (const Fact* stand : facts_of(run, Role::kCandidate)) {
     RunOutcome& one = terms[stand->term.value];
     if (one.nodes.size() < 2) one.at = stand->event;

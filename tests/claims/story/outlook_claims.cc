@@ -7,69 +7,6 @@
 namespace claims {
 namespace {
 
-// A healthy cluster commits a write, or elects a candidate, within this time.
-constexpr sim::Duration kWithoutWaiting{2500};
-
-void add_ability_claims(StoryBook& book) {
-  book.claim("It has a majority, so it can still commit.",
-             [](const Said&, Reading& r) { return r.run->can_commit(r.leader(), r.now()); });
-  book.claim("It has no majority, so it cannot commit new entries.",
-             [](const Said&, Reading& r) { return !r.run->can_commit(r.leader(), r.now()); });
-  book.claim("{1} cannot commit new entries, because {2}.", [](const Said& said, Reading& r) {
-    r.memory->writer = said.node(1);
-    return r.node(said.node(1)).leads() && !r.run->can_commit(said.node(1), r.now());
-  });
-  book.claim("New entries have to wait, because {1}.", [](const Said&, Reading& r) {
-    return !trial::commits(r.run->cluster(r.now()), r.writer(), kWithoutWaiting);
-  });
-  book.claim("A commit may be late, because {1}.",
-             [](const Said&, Reading& r) { return r.reaches_majority(r.writer(), r.now()); });
-  book.claim("A majority can talk, so it can elect a leader.",
-             [](const Said&, Reading& r) { return r.run->can_elect(r.now()); });
-  book.claim("No node reaches a majority, so none can win an election.",
-             [](const Said&, Reading& r) { return !r.run->can_elect(r.now()); });
-  book.claim("An election has to wait, because {1}.", [](const Said&, Reading& r) {
-    return std::ranges::none_of(r.run->running(r.now()), [&](NodeId id) {
-      Trial copy(r.run->cluster(r.now()));
-      copy.give(sim::Campaign{id});
-      copy.play(kWithoutWaiting);
-      return copy.node(id).role == sim::RoleName::kLeader;
-    });
-  });
-  book.claim("No candidate of term {1} reaches a majority", [](const Said& said, Reading& r) {
-    return std::ranges::none_of(r.run->running(r.now()), [&](NodeId id) {
-      return r.node(id).term == said.number(1) && r.node(id).vote == id &&
-             r.run->can_win(id, r.now());
-    });
-  });
-}
-
-void add_direction_claims(StoryBook& book) {
-  book.claim("{1} cannot reach {2}.", [](const Said& said, Reading& r) {
-    return std::ranges::none_of(
-        said.nodes(2), [&](NodeId id) { return r.run->gets_through(said.node(1), id, r.now()); });
-  });
-  book.claim("{1} cannot hear {2}.", [](const Said& said, Reading& r) {
-    return std::ranges::none_of(
-        said.nodes(2), [&](NodeId id) { return r.run->gets_through(id, said.node(1), r.now()); });
-  });
-  book.claim("{1} can send, but hears nothing.", [](const Said& said, Reading& r) {
-    const NodeId deaf = said.node(1);
-    std::vector<NodeId> others = r.run->running(r.now());
-    return std::erase(others, deaf) == 1 &&
-           std::ranges::any_of(others,
-                               [&](NodeId id) { return r.run->gets_through(deaf, id, r.now()); }) &&
-           std::ranges::none_of(others,
-                                [&](NodeId id) { return r.run->gets_through(id, deaf, r.now()); });
-  });
-  book.claim("Counting itself, {1} can send to {2} of {3} voters, but hears only {4} of them.",
-             [](const Said& said, Reading& r) {
-               const NodeId id = said.node(1);
-               return r.node(id).members.voters.size() == said.number(3) &&
-                      r.listeners(id) == said.number(2) && r.reach(id, r.now()) == said.number(4);
-             });
-}
-
 void add_hindrance_claims(StoryBook& book) {
   const auto link = [&](std::string_view key, bool (*is)(const sim::LinkView&)) {
     book.claim(key, [is](const Said& said, Reading& r) {
@@ -109,9 +46,7 @@ void add_hindrance_claims(StoryBook& book) {
       return copy.node(id).pending_epochs > 0 || copy.node(id).options.sync_latency > sim::ticks(1);
     });
   };
-  book.claim("the disks of {1} are slow", lags);
   book.claim("{1}'s disk is stalled", lags);
-  book.claim("{1}'s disk is slow", lags);
   book.claim("{1} is in a newer term", [](const Said& said, Reading& r) {
     return r.node(said.node(1)).term > r.node(r.writer()).term;
   });
@@ -119,10 +54,6 @@ void add_hindrance_claims(StoryBook& book) {
 
 }  // namespace
 
-void add_outlook_claims(StoryBook& book) {
-  add_ability_claims(book);
-  add_direction_claims(book);
-  add_hindrance_claims(book);
-}
+void add_outlook_claims(StoryBook& book) { add_hindrance_claims(book); }
 
 }  // namespace claims

@@ -171,29 +171,9 @@ const sim::RequestView* unexplained_request(const KnownRun& run) {
 }
 
 // These follow the title that names the read.
-void add_read_back_claims(StoryBook& book) {
-  book.claim("So the write “{1}” has survived.", [](const Said& said, Reading& r) {
-    return shows(said.text(1), answer_of(r.request()));
-  });
-  book.claim("The client sees nothing of “{1}”.", [](const Said& said, Reading& r) {
-    return !shows(said.text(1), answer_of(r.request())) &&
-           !r.run->any_committed(r.run->labelled(said.text(1), r.now()), r.now());
-  });
-  book.claim("“{1}” has not changed the value twice.", [](const Said& said, Reading& r) {
-    const Entries tries = r.run->labelled(said.text(1), r.now());
-    const std::string& value = r.run->request_in(tries.at(1))->request.value;
-    return r.request().output.value_or("").find(value + value) == std::string::npos;
-  });
-}
 
 // The steps that only the draft of a walk back or of a lease has.
 void add_turn_claims(StoryBook& book) {
-  const auto match = [](const Said& said, const Reading& r) {
-    return r.run->term_at(said.node(1), said.number(3), r.now()) ==
-           r.run->term_at(said.node(2), said.number(3), r.now());
-  };
-  book.claim("The logs of {1} and {2} match at entry {3}", match);
-  book.claim("The logs of {1} and {2} differ at entry {3}", std::not_fn(match));
   book.claim("{1} refuses {2}'s entries", [](const Said& said, Reading& r) {
     return nullptr != r.run->last(0, r.now(), [&](const Fact& fact) {
       return fact.core.kind == raft::EventKind::kAppendRefused && fact.node == said.node(1) &&
@@ -209,19 +189,6 @@ void add_turn_claims(StoryBook& book) {
                             r.run->term_at(said.node(1), said.number(2), fact.event);
                });
              });
-  book.claim("{1} replaces its later entries with the leader's.", [](const Said& said, Reading& r) {
-    return nullptr != r.fact([&](const Fact& fact) {
-      return fact.kind == FactKind::kTruncate && fact.node == said.node(1);
-    });
-  });
-  book.claim("The lease of {1} ends", [](const Said& said, Reading& r) {
-    return holds_lease(*r.run, r.names(said.node(1)), r.from.events) &&
-           !holds_lease(*r.run, said.node(1), r.now());
-  });
-  book.claim(
-      "No majority has answered it in time. From now on, it must ask a majority before it answers "
-      "a read.",
-      [](const Said&, Reading& r) { return !r.reaches_majority(r.memory->node, r.now()); });
 }
 
 }  // namespace
@@ -229,6 +196,8 @@ void add_turn_claims(StoryBook& book) {
 void add_point_sentence_claims(StoryBook& book) {
   for (const PointSentence& row : point_sentences()) {
     book.claim(row.key, [row](const Said& said, Reading& r) {
+      if (row.kind == story::PointKind::kRestart)
+        r.gives<sim::Restart>([](const auto&) { return true; });
       // The clauses inside may tell anything since the boot.
       r.from = {};
       return std::ranges::any_of(outcomes_of(*r.run, row.kind), [&](const RunOutcome& one) {
@@ -240,14 +209,6 @@ void add_point_sentence_claims(StoryBook& book) {
     });
   }
 
-  book.claim("The leader commits the clients' writes", [](const Said&, Reading& r) {
-    return std::ranges::any_of(all_commits(*r.run), [&](const Commit& one) {
-      return one.event <= r.now() && is_clients_write(*r.run, one.name);
-    });
-  });
-  book.states_nothing(
-      {"Its log puts the writes into one order. It commits each as soon as a majority has stored "
-       "it."});
   book.claim("{1} is cut off", [](const Said& said, Reading& r) {
     return was_cut_off(*r.run, said.node(1), r.now());
   });
@@ -257,7 +218,7 @@ void add_point_sentence_claims(StoryBook& book) {
                                            fact.core.reason == raft::Reason::kDiskFull);
     });
   });
-  for (const char* key : {"{1} halts: {2}.", "{1} stops itself, and reports: “{2}”."})
+  for (const char* key : {"{1} halts: {2}."})
     book.quotation(key, [](const Said& said, Reading& r) {
       return nullptr != r.run->last(0, r.now(), [&](const Fact& fact) {
         return fact.kind == FactKind::kHalt && fact.node == said.node(1) &&
@@ -270,7 +231,6 @@ void add_point_sentence_claims(StoryBook& book) {
   });
   book.claim("A client gets an answer that no order of the requests explains.",
              [](const Said&, Reading& r) { return unexplained_request(*r.run) != nullptr; });
-  add_read_back_claims(book);
   add_turn_claims(book);
 }
 

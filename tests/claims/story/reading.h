@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "app/simulation/decisions/decision.h"
 #include "tests/claims/book.h"
 #include "tests/claims/story/known_run.h"
 
@@ -23,7 +24,10 @@ struct Memory {
   const Fact* vote = nullptr;
   std::uint64_t message = 0;     // the one that a close-up opens
   std::vector<NodeId> option{};  // the nodes in the option that a reason belongs to
-  std::set<Event> told{};        // the commands of the step that have been told
+  Event shown = 0;               // the event that the title tells
+  // What the record says about the decisions of the step. A close-up looks further back.
+  const std::vector<decisions::Decision>* decided = nullptr;
+  std::set<Event> told{};  // the commands of the step that have been told
 };
 
 struct Reading {
@@ -81,7 +85,7 @@ void add_standing_claims(StoryBook& book);
 void add_outlook_claims(StoryBook& book);
 void add_question_claims(StoryBook& book);
 void add_main_question_claims(StoryBook& book);
-void add_close_up_claims(StoryBook& book);
+void add_stop_claims(StoryBook& book);
 void add_point_title_claims(StoryBook& book);
 void add_point_sentence_claims(StoryBook& book);
 

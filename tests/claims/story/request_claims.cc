@@ -46,15 +46,6 @@ bool is_done(const Reading& r, const RequestView& request) {
   return ends(r, request, Outcome::kOk) && !has_failed(r, request);
 }
 
-// An answer that violates linearizability is no success.
-bool succeeds(const Reading& r, const RequestView& request) {
-  const auto& all = r.run->violations();
-  const bool wrong = std::any_of(all.begin(), all.end(), [&](const check::Violation& one) {
-    return one.property == check::Property::kLinearizability && one.event == request.return_event;
-  });
-  return is_done(r, request) && !(wrong && r.is_title);
-}
-
 bool is_refused(const Reading& r, const RequestView& request) {
   return ends(r, request, Outcome::kRefused) || ends(r, request, Outcome::kDropped);
 }
@@ -132,46 +123,6 @@ bool is_stale(const Reading& r, const RequestView& read,
 }
 
 void add_outcome_claims(StoryBook& book) {
-  const auto outcome = [&](std::string_view key, std::size_t requests, const Fits& fits) {
-    book.claim(key, [=](const Said& said, Reading& r) {
-      bool all = true;
-      for (std::size_t place = 1; place <= requests; ++place)
-        all =
-            all && recall(r, [&](auto& one) { return is_named(one, said, place) && fits(r, one); });
-      return all;
-    });
-  };
-  outcome("“{1}” succeeds", 1, succeeds);
-  outcome("“{1}” and “{2}” succeed", 2, succeeds);
-  outcome("“{1}”, “{2}” and “{3}” succeed", 3, succeeds);
-  book.claim("{1} writes succeed", [](const Said& said, Reading& r) {
-    const auto is_one = [&](const RequestView& one) {
-      return one.client < sim::kFirstWorkloadClient && r.has(one.call_event) &&
-             one.request.operation == sim::Operation::kPut && succeeds(r, one);
-    };
-    return recall(r, is_one) && static_cast<std::uint64_t>(std::ranges::count_if(
-                                    r.run->requests(), is_one)) == said.number(1);
-  });
-  outcome("“{1}” changes nothing", 1, has_failed);
-  outcome("“{1}” is refused", 1, is_refused);
-  outcome("“{1}” is refused, so no promise to a client is violated.", 1, is_refused);
-  outcome("“{1}” waits", 1, waits);
-  outcome("“{1}” is committed, but has no answer yet", 1,
-          [=](const Reading& r, const RequestView& one) {
-            return waits(r, one) && r.run->any_committed(r.run->entries_of(one), r.now());
-          });
-  outcome("“{1}” gets no answer", 1, is_given_up);
-  outcome("“{1}” ends without a result", 1, [=](const Reading& r, const RequestView& one) {
-    return is_given_up(r, one) && one.refusal == kv::ErrorKind::kSessionExpired;
-  });
-  outcome("“{1}” finds no value", 1,
-          [](const Reading& r, const RequestView& one) { return is_done(r, one) && !one.output; });
-  book.claim("“{1}” returns {2}", [](const Said& said, Reading& r) {
-    return recall(r, [&](const RequestView& one) {
-      return is_named(one, said, 1) && is_done(r, one) && one.output &&
-             shows(said.text(2), *one.output);
-    });
-  });
   for (const bool absent : {false, true}) {
     book.claim(absent ? "It finds no value for {1}" : "It reads {1}",
                [absent](const Said& said, Reading& r) {
@@ -207,20 +158,6 @@ bool reads_locally(const Reading& r, const RequestView& read) {
 }
 
 void add_read_claims(StoryBook& book) {
-  book.claim("“{1}” returns a stale value", [](const Said& said, Reading& r) {
-    return recall(r, [&](const RequestView& one) {
-      return is_named(one, said, 1) && is_stale(r, one, [](const auto&) { return true; });
-    });
-  });
-  book.claim("But “{1}” had succeeded before the read began.", [](const Said& said, Reading& r) {
-    return is_stale(r, r.request(), [&](const auto& newer) { return is_named(newer, said, 1); });
-  });
-  book.claim("But an earlier read had already returned a newer value.",
-             [](const Said&, Reading& r) {
-               return is_stale(r, r.request(), [](const RequestView& newer) {
-                 return sim::is_read(newer.request.operation);
-               });
-             });
   const auto answer = [&](std::string_view key, const Fits& fits) {
     book.claim(key, [fits](const Said& said, Reading& r) {
       return r.request().answered == said.node(1) && fits(r, r.request());
@@ -229,33 +166,9 @@ void add_read_claims(StoryBook& book) {
   const auto stale = [](const Reading& r, const RequestView& read) {
     return is_stale(r, read, [](const auto&) { return true; });
   };
-  answer("{1} answers from its own store, without asking a majority.", reads_locally);
   answer("{1} asks no other node, so it cannot know that its value is old.", reads_locally);
   answer("{1} answers with a value that is out of date.", stale);
   answer("That is the newest value, but the store of {1} does not hold it.", stale);
-  answer("{1} answers it.", is_done);
-  answer("{1} puts the read into its log, and answers when that entry is applied.",
-         [](const Reading& r, const RequestView& read) {
-           return is_done(r, read) && read.request.read == sim::ReadMode::kLog;
-         });
-  answer("The client has sent the read again, to {1}.",
-         [](const Reading& r, const RequestView& read) {
-           const auto sends = [&](const Fact& fact) {
-             return fact.kind == FactKind::kSend && fact.from.client == read.client;
-           };
-           const Fact* last = r.run->last(read.call_event, read.return_event, sends);
-           return last != r.run->first(read.call_event, read.return_event, sends) &&
-                  last->to.node == read.answered;
-         });
-  // The node confirms the read in the event in which it arrives, or in which it first commits.
-  answer("{1} answers at once: {2}.", [](const Reading& r, const RequestView& read) {
-    const Fact* ready = r.run->last(read.call_event, read.return_event, [&](const Fact& fact) {
-      return fact.node == read.answered && fact.core.kind == raft::EventKind::kReadConfirmed;
-    });
-    return ready != nullptr && !r.run->first(ready->event, ready->event, [](const Fact& fact) {
-      return fact.kind == FactKind::kReceive && fact.message_type == "heartbeat-reply";
-    });
-  });
   book.claim("its lease has not ended, so it asks no other node", [](const Said&, Reading& r) {
     const RequestView& read = r.request();
     return r.run->last(read.call_event, read.return_event, [&](const Fact& fact) {
@@ -264,46 +177,10 @@ void add_read_claims(StoryBook& book) {
     }) != nullptr;
   });
   book.claim("it is the only voter", [](const Said&, Reading& r) {
+    if (r.memory->request == nullptr) return r.node(r.leader()).members.voters.size() == 1;
     return r.run->node(r.request().answered, r.request().call_event).members.voters.size() == 1 ||
            r.node(r.request().answered).members.voters.size() == 1;
   });
-  book.states_nothing({"A lease ends when no majority has answered for an election timeout."});
-  // The claim knows the reasons that a client can see. The core's own must be of that very request.
-  book.quotation("{1} refuses it: {2}.", [](const Said& said, Reading& r) {
-    const RequestView& one = r.request();
-    const std::string_view why = said.phrase(2).key();
-    const sim::NodeView node = *r.run->cluster(one.call_event).nodes_view().node(said.node(1));
-    const auto hands_over = [](const Fact& fact) {
-      return fact.core.kind == raft::EventKind::kTransferStarted;
-    };
-    if (why == "the leader is handing over" && node.transferee == raft::kNoNode &&
-        !r.run->first(one.call_event, one.return_event, hands_over))
-      return false;
-    return one.answered == said.node(1) && is_refused(r, one) &&
-           (sim::is_read(one.request.operation) || one.refusal == kv::ErrorKind::kTooLarge ||
-            one.refusal == kv::ErrorKind::kEpochNotMatch ||
-            !r.run->any_committed(r.run->entries_of(one), r.run->end()));
-  });
-  answer(
-      "{1} answers only after a majority has confirmed that it still leads. So the value cannot be "
-      "stale.",
-      [=](const Reading& r, const RequestView& read) {
-        return is_confirmed(r, read) && !stale(r, read);
-      });
-  answer("{1} refuses it, because it does not lead.", [](const Reading& r, const RequestView& one) {
-    return is_refused(r, one) && one.reason == "not-leader";
-  });
-  for (const auto& [key, mode] : {std::pair("This is a local read.", sim::ReadMode::kLocal),
-                                  std::pair("This is a safe read.", sim::ReadMode::kIndex)}) {
-    book.claim(
-        key, [asked = mode](const Said&, Reading& r) { return r.request().request.read == asked; });
-  }
-  book.claim("{1} may answer only when a majority confirms that it still leads.",
-             [](const Said& said, Reading& r) {
-               r.memory->writer = r.memory->node = said.node(1);
-               return r.node(said.node(1)).leads() && sim::is_read(r.request().request.operation) &&
-                      r.request().request.read != sim::ReadMode::kLocal;
-             });
 }
 
 // Returns the node that has last been sent a request by this client.
@@ -312,35 +189,6 @@ NodeId asked_node(const Reading& r, const RequestView& request) {
     return fact.kind == FactKind::kSend && fact.from.client == request.client;
   });
   return sent == nullptr ? raft::kNoNode : sent->to.node;
-}
-
-void add_waiting_claims(StoryBook& book) {
-  const auto reason = [&](std::string_view key, const Fits& fits) {
-    book.claim(key, [fits](const Said&, Reading& r) { return fits(r, r.request()); });
-  };
-  reason("The client is still waiting.", waits);
-  reason("The client gives up, and cannot know whether the request took effect.", is_given_up);
-  reason("After a timeout, it tries another node.",
-         [](const Reading& r, auto& one) { return r.run->may_retry(one, r.now()); });
-  reason("No node leads, and only a leader can answer it.",
-         [](const Reading& r, const RequestView& one) {
-           return r.run->leaders(r.now()).empty() && one.request.read != sim::ReadMode::kLocal;
-         });
-  reason("The request is refused, and has no effect.", [](const Reading& r, auto& one) {
-    return is_refused(r, one) && (sim::is_read(one.request.operation) ||
-                                  !r.run->any_committed(r.run->entries_of(one), r.run->end()));
-  });
-  book.claim("The client has asked {1}, which is not running.", [](const Said& said, Reading& r) {
-    return asked_node(r, r.request()) == said.node(1) && !r.node(said.node(1)).runs();
-  });
-  book.claim("The client times out, and tries again until it finds the leader {1}.",
-             [](const Said& said, Reading& r) {
-               return r.request().answered == said.node(1) &&
-                      r.run->last(0, r.now(), [&](const Fact& fact) {
-                        const auto* again = std::get_if<sim::TriesAgain>(&fact.detail);
-                        return again != nullptr && again->request == r.request().id;
-                      });
-             });
 }
 
 void add_answer_claims(StoryBook& book) {
@@ -391,7 +239,6 @@ void add_answer_claims(StoryBook& book) {
 void add_request_claims(StoryBook& book) {
   add_outcome_claims(book);
   add_read_claims(book);
-  add_waiting_claims(book);
   add_answer_claims(book);
 }
 

@@ -36,8 +36,6 @@ void add_node_claims(StoryBook& book) {
       return fact.kind == FactKind::kCrash && fact.node == said.node(1) && led_until(r, fact);
     });
   });
-  book.claim("Its heartbeats stop.",
-             [](const Said&, Reading& r) { return !r.node(r.memory->node).runs(); });
   book.claim("{1} crashes and loses its disk", [](const Said& said, Reading& r) {
     return r.deed([&](const Fact& fact) {
       return fact.kind == FactKind::kCrash && fact.node == said.node(1) &&
@@ -49,34 +47,8 @@ void add_node_claims(StoryBook& book) {
   book.claim("{1} is paused", did(FactKind::kPause, kPaused));
   book.claim("{1} resumes", did(FactKind::kResume, kUp));
 
-  book.claim("All nodes lose power", [](const Said&, Reading& r) {
-    return std::ranges::all_of(r.run->nodes(r.now()), [&](NodeId id) {
-      return r.deed([id](const Fact& fact) {
-        return fact.kind == FactKind::kCrash && fact.node == id;
-      }) && !r.node(id).runs();
-    });
-  });
-  book.claim("Each node loses its memory, and keeps only its disk.", [](const Said&, Reading& r) {
-    return !r.fact(
-        [](const Fact& fact) { return std::holds_alternative<sim::DiskLost>(fact.detail); });
-  });
-  book.claim(
-      "{1} has lost its disk, and nobody has told the others.", [](const Said& said, Reading& r) {
-        return nullptr != r.run->last(0, r.now(), [&](const Fact& fact) {
-          return fact.node == said.node(1) && std::holds_alternative<sim::DiskLost>(fact.detail);
-        });
-      });
   book.claim("{1} halts", did(FactKind::kHalt, kHalted));
-  book.states_nothing({"The leader {1}"});  // it is only read together with its deed
-  book.states_nothing({"It keeps its memory, but does nothing.",
-                       "It goes on with all that it had in memory.",
-                       "a node always starts as a follower"});
-  book.claim("It has forgotten its vote and its log.", [](const Said&, Reading& r) {
-    return nullptr != r.fact([&](const Fact& fact) {
-      return fact.kind == FactKind::kRestart && fact.node == r.memory->node &&
-             fact.vote == raft::kNoNode && fact.entries.empty();
-    });
-  });
+  book.states_nothing({"a node always starts as a follower"});
   for (const bool empty : {false, true}) {
     book.claim(empty ? "its disk is empty, so it starts as a follower in term 0"
                      : "it reads its term, vote and log from its disk, and starts as a follower",
@@ -87,29 +59,6 @@ void add_node_claims(StoryBook& book) {
                  });
                });
   }
-  book.claim("Its log ends at entry {1}, and that of the leader {2} at entry {3}.",
-             [](const Said& said, Reading& r) {
-               return r.node(r.memory->node).last == said.number(1) && r.leader() == said.node(2) &&
-                      r.node(said.node(2)).last == said.number(3);
-             });
-  book.claim("Each has read its term and its log from its disk.", [](const Said&, Reading& r) {
-    return !r.fact([&](const Fact& fact) {
-      return fact.kind == FactKind::kRestart &&
-             fact.term.value != r.run->node(fact.node, fact.event - 1).term;
-    });
-  });
-}
-
-// True if just the links between these nodes and all others are cut at the end.
-bool is_island(const Reading& r, const std::vector<NodeId>& nodes) {
-  for (const NodeId one : nodes) {
-    for (const NodeId other : r.run->nodes(r.now())) {
-      if (!lists(nodes, other) &&
-          !(r.run->is_cut(one, other, r.now()) && r.run->is_cut(other, one, r.now())))
-        return false;
-    }
-  }
-  return r.gives<sim::Partition>([](const auto&) { return true; });
 }
 
 // True if a partition of the step cuts each link between the groups. An empty second group stands
@@ -161,14 +110,11 @@ bool frees(const Reading& r, bool sim::LinkView::*state) {
   });
 }
 
-bool heals(const Reading& r) { return frees<sim::Heal>(r, &sim::LinkView::cut); }
+bool heals(const Reading& r) {
+  return frees<sim::Heal>(r, &sim::LinkView::cut) || frees<sim::Heal>(r, &sim::LinkView::held);
+}
 
 void add_link_claims(StoryBook& book) {
-  const auto any = [](const auto&) { return true; };
-  book.claim("The network is cut", [any](const Said&, Reading& r) {
-    return r.run->has_cut(r.now()) &&
-           (r.gives<sim::Partition>(any) || r.gives<sim::Cut>(any) || r.gives<sim::LinksOnly>(any));
-  });
   book.claim("The network heals", [](const Said&, Reading& r) {
     return heals(r) && !(r.is_title && r.run->has_cut(r.now()));
   });
@@ -182,26 +128,10 @@ void add_link_claims(StoryBook& book) {
              cuts(given.event) == cuts(given.event - 1);
     });
   });
-  book.claim("A partition puts all nodes into one group, so no link between them is cut.",
-             [](const Said&, Reading& r) {
-               return r.tells([&](const KnownRun::Given& given) {
-                 const auto* split = std::get_if<sim::Partition>(&given.command);
-                 return split != nullptr &&
-                        split->groups.front().size() == r.run->nodes(given.event).size();
-               });
-             });
   book.claim("All links are cut", [](const Said&, Reading& r) {
     return r.gives<sim::LinksOnly>([](const sim::LinksOnly& only) { return only.links.empty(); });
   });
 
-  book.claim("A client's link is cut", [](const Said&, Reading& r) {
-    return r.gives<sim::Cut>(
-        [](const sim::Cut& link) { return link.from.client + link.to.client > 0; });
-  });
-  book.claim("A client's link is restored", [](const Said&, Reading& r) {
-    return r.gives<sim::Mend>(
-        [](const sim::Mend& link) { return link.from.client + link.to.client > 0; });
-  });
   book.claim("A link is restored",
              [](const Said&, Reading& r) { return frees<sim::Mend>(r, &sim::LinkView::cut); });
   book.claim("Held messages go on",
@@ -210,20 +140,7 @@ void add_link_claims(StoryBook& book) {
   book.claim("The links between {1} and the other nodes are cut", changes_all_links<sim::Cut>);
   book.claim("The links between {1} and the other nodes are restored",
              changes_all_links<sim::Mend>);
-  book.claim("A later command restores it.", [](const Said&, Reading& r) {
-    const std::vector<sim::LinkView> links = r.run->cluster(r.now()).view().links;
-    return r.gives<sim::Cut>([&](const sim::Cut& cut) {
-      return std::any_of(links.begin(), links.end(), [&](const sim::LinkView& link) {
-        return link.from == cut.from && link.to == cut.to && !link.cut;
-      });
-    });
-  });
   book.claim("The link {1} is restored", changes_link<sim::Mend>);
-  book.claim("The network cuts off {1}",
-             [](const Said& said, Reading& r) { return is_island(r, said.nodes(1)); });
-  book.claim("The network cuts off the leader {1}", [](const Said& said, Reading& r) {
-    return is_island(r, said.nodes(1)) && r.node(said.node(1)).leads();
-  });
   book.claim("The network cuts off {1} from the others",
              [](const Said& said, Reading& r) { return cuts_off(r, said.nodes(1), {}); });
   book.claim("The network is cut into parts: {1}", [](const Said& said, Reading& r) {
@@ -292,12 +209,12 @@ bool is_to_blame(const Said& said, Reading& r) {
 }
 
 void add_violation_claims(StoryBook& book) {
+  book.claim("{1} is violated",
+             [](const Said& said, Reading& r) { return violates(r, said.text(1)); });
+  book.states_nothing({"Each answer must be one that a single store could have given"});
   book.claim("“{1}” is violated", [](const Said& said, Reading& r) {
     const bool truth = violates(r, said.text(1));
     return r.marked ? r.is_marked(truth) : truth;
-  });
-  book.claim("No order of the requests explains this answer.", [](const Said&, Reading& r) {
-    return violates(r, "Linearizability") && r.request().outcome == sim::Outcome::kOk;
   });
   book.claim("This run has violated “{1}”", [](const Said& said, Reading& r) {
     return std::ranges::any_of(r.run->violations(), [&](const check::Violation& one) {
@@ -353,8 +270,6 @@ void add_violation_claims(StoryBook& book) {
   };
   book.claim("Nothing goes wrong",
              [=](const Said&, Reading& r) { return r.is_marked(is_clean(r)); });
-  book.claim("Despite the mistake, this run has violated no check.",
-             [=](const Said&, Reading& r) { return is_clean(r) && had_mistake(r, ""); });
   for (const char* key : {"The mistake: {1}.", "What happens if {1}?", "the mistake {1}"})
     book.claim(key, is_to_blame);
   book.claim("With this mistake, {1}",

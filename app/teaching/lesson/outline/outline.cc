@@ -385,6 +385,22 @@ Outline outline_for_class(const Played& played, std::size_t first_step,
   return outline;
 }
 
+Result<Outline> with_steps(Outline outline, std::size_t first, std::size_t last) {
+  const std::size_t all = std::ranges::max(outline.scenes, {}, &Scene::step).step + 1;
+  Span before;
+  std::erase_if(outline.scenes, [&](const Scene& scene) {
+    if (scene.step + 1 < first && scene.kind != SceneKind::kAnswer) before.to = scene.at;
+    return scene.step + 1 < first || scene.step >= last;
+  });
+  if (outline.scenes.empty()) {
+    return Error{Code::kInvalidArgument,
+                 words::tr("No slide is in these steps. Choose steps from 1 to {1}", all)};
+  }
+  std::erase_if(outline.trimmed, [&](const Span& trim) { return is_before(trim.from, before.to); });
+  trim_omitted(outline, before);
+  return outline;
+}
+
 Scene result_of(Scene answer) {
   std::vector<lesson::Text> results;
   for (const Option& option : answer.options) {

@@ -10,6 +10,7 @@
 #include "app/teaching/lesson/cover.h"
 #include "app/teaching/lesson/lecturer_notes.h"
 #include "app/teaching/lesson/outline/span.h"
+#include "raft/result.h"
 
 namespace story {
 
@@ -72,6 +73,10 @@ Outline outline_for_editing(const Played& played);
 Outline outline_for_class(const Played& played, std::size_t first_step = 0,
                           const std::vector<std::size_t>& omitted = {},
                           const std::vector<std::size_t>& unasked = {});
+
+// Keeps only the scenes of these steps, which count from 1. The time before them is trimmed.
+// Errors: kInvalidArgument if they have no scene.
+Result<Outline> with_steps(Outline outline, std::size_t first, std::size_t last);
 
 // Turns an answer into a step without options. Its text begins with the right option and its
 // reason.

@@ -6,9 +6,10 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <vector>
 
-#include "app/teaching/lesson/outline/chronicle.h"
+#include "app/teaching/lesson/outline/span.h"
 #include "app/teaching/lesson/play.h"
 
 namespace story {
@@ -18,6 +19,16 @@ struct PlayedStatement {
   Span span{};
   std::size_t step = 0;
   lesson::Doing doing = lesson::Doing::kShown;
+};
+
+// A broken cluster violates a property again and again, so only the first time is a breach. But
+// each wrong answer to a user is one.
+struct Breach {
+  check::Violation violation{};
+  std::uint64_t request = 0;  // whose answer is wrong; 0: none
+  std::uint64_t newer = 0;    // the request that shows that answer to be stale; 0: none
+
+  sim::Position at() const { return {violation.at, violation.event}; }
 };
 
 struct Blame {
@@ -32,7 +43,9 @@ struct Played {
   lesson::Lesson lesson;
   session::Session session;
   lesson::Checked checked{};
-  Chronicle chronicle{};
+  sim::Position end{};
+  std::vector<Breach> breaches{};  // oldest first
+  std::set<std::uint64_t> idle{};  // the events of the commands that have changed nothing
   // For each step that was played to its end: the position before each part, and the end.
   std::vector<std::vector<sim::Position>> parts{};
   std::map<std::size_t, PlayedStatement> statements{};  // by line

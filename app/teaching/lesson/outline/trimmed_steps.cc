@@ -10,6 +10,7 @@
 #include "app/teaching/lesson/outline/decision.h"
 #include "app/teaching/lesson/outline/outline.h"
 #include "app/teaching/lesson/outline/played.h"
+#include "app/teaching/lesson/outline/turns.h"
 #include "app/teaching/lesson/trims.h"
 
 namespace story {
@@ -62,8 +63,11 @@ bool is_trimmed_step(const Played& played, std::size_t step, bool after_trimmed)
     return after_trimmed &&
            (trim->surrounds(span.to) || has_close_up_focus(played.lesson.steps[step]));
   if (!is_before(span.from, trim->from)) return true;
-  const auto news = played.chronicle.headlines(span);
-  return !news.empty() && trim->has(news.front().at);
+  // An election is told by its result.
+  const std::vector<Decided> news = decided_in(played, span, [&](const Decided& one) {
+    return is_turn(played, one) && !is_candidacy(one) && one.rank() != decisions::Rank::kRefusal;
+  });
+  return !news.empty() && trim->has(news.front().position());
 }
 
 // Returns for each of the lesson's questions whether a trimmed step decides it.

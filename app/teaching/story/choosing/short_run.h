@@ -63,6 +63,7 @@ class ShortRunPlayer : private experiment::Outcome {
   const experiment::Step* impossible() const;
 
  private:
+  bool reads_decisions() const override { return watcher_->reads_decisions(); }
   void begin(const experiment::Replay& replay) override { watcher_->begin(replay); }
   void on_fact(const sim::Fact& fact) override;
   experiment::Seen look(experiment::Replay& replay) override;

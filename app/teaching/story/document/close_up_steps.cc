@@ -2,8 +2,10 @@
 
 #include <utility>
 
+#include "app/presenting/for_class/subject.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/close_up_focus.h"
+#include "app/teaching/lesson/outline/moving.h"
 #include "app/teaching/story/document/document.h"
 
 namespace story {
@@ -15,21 +17,43 @@ std::optional<CloseLook> close_look_of(const Played& played, std::size_t step) {
       !lesson::parts_of<lesson::Commands>(own).empty())
     return std::nullopt;
   const lesson::Focus& focus = *focuses.front();
+  if (is_text_slide(played, step)) return std::nullopt;
   if (const std::uint64_t message = lesson::recalled_message(focus); message != 0)
-    return CloseLook{.message = message, .at_vote = focus.items.back().panel == "vote"};
+    return CloseLook{.message = message};
   if (!lesson::opens_node(focus) || focus.items.front().kind != lesson::FocusKind::kNode)
     return std::nullopt;
   return CloseLook{.node = focus.items.front().node};
 }
 
+bool is_text_slide(const Played& played, std::size_t step) {
+  const lesson::Step& own = played.lesson.steps[step];
+  const auto focuses = lesson::parts_of<lesson::Focus>(own);
+  return !focuses.empty() && presenting::shows_value(*focuses.front(), "text") &&
+         lesson::parts_of<lesson::Commands>(own).empty();
+}
+
+std::optional<std::uint64_t> decision_of_step(const Played& played, std::size_t step) {
+  const auto focuses = lesson::parts_of<lesson::Focus>(played.lesson.steps[step]);
+  return focuses.empty() ? std::nullopt : lesson::shown_decision(*focuses.front());
+}
+
+Result<Told> tell_step(Played& played, std::size_t step, const Span& span) {
+  const std::optional<CloseLook> look = close_look_of(played, step);
+  if (look) return tell_close_up(played, span.to, *look);
+  return tell(played, span,
+              span == played.span_of(step) ? decision_of_step(played, step) : std::nullopt);
+}
+
 std::size_t step_before_close_ups(const Played& played, std::size_t step) {
-  while (close_look_of(played, step)) --step;
+  while (step > 0 && (close_look_of(played, step) || is_text_slide(played, step))) --step;
   return step;
 }
 
 std::size_t step_after_close_ups(const Played& played, std::size_t step) {
   ++step;
-  while (step + 1 < played.parts.size() && close_look_of(played, step)) ++step;
+  while (step + 1 < played.parts.size() &&
+         (close_look_of(played, step) || is_text_slide(played, step)))
+    ++step;
   return step;
 }
 
@@ -54,28 +78,61 @@ Status Document::add_close_up(std::size_t step, const sim::Position& at, const C
     if (look.message == 0 && played_->span_of(step).surrounds(at) &&
         find_block(step, "raft wall") == nullptr && find_block(step, "goal") == nullptr)
       RAFT_TRY(split(at));
-    RAFT_TRY_ASSIGN(const Told told, tell_any_close_up(*played_, played_->span_of(step).to, look));
+    RAFT_TRY_ASSIGN(const Told told, tell_close_up(*played_, played_->span_of(step).to, look));
     if (told.title.empty())
       return refused(words::tr("A close-up would have nothing to show here."));
     if (step + 1 < steps() && close_look_of(*played_, step + 1) && focus_of(step + 1) == told.focus)
       return ok();
     Lines lines = {"", "## " + as_markdown(told.title.text()), "", "```focus", told.focus, "```"};
-    const auto add = [&lines](const Lines& more) {
-      lines.insert(lines.end(), more.begin(), more.end());
-    };
-    add(paragraph_lines(told.text().text()));
-    if (!told.notes.empty()) add({"", "```raft notes", as_markdown(told.notes.text()), "```"});
-    // No slide may come between a question and its answer.
-    std::vector<Change> changes;
-    for (const Piece* block : closing_questions(source_.steps()[step])) {
-      changes.push_back(source_.removal(*block));
-      lines.emplace_back();
-      add(source_.lines(block->line, block->end));
-    }
-    const std::size_t end = source_.end_of_words(step);
-    changes.push_back({end, end, std::move(lines)});
-    return change_steps(std::move(changes), pictured() + (pictured() > step ? 1 : 0));
+    lines.append_range(paragraph_lines(told.text().text()));
+    if (!told.notes.empty())
+      lines.append_range(Lines{"", "```raft notes", as_markdown(told.notes.text()), "```"});
+    return add_step_after(step, std::move(lines));
   });
+}
+
+// No slide may come between a question and its answer.
+Status Document::add_step_after(std::size_t step, Lines lines) {
+  std::vector<Change> changes;
+  for (const Piece* block : closing_questions(source_.steps()[step])) {
+    changes.push_back(source_.removal(*block));
+    lines.emplace_back();
+    lines.append_range(source_.lines(block->line, block->end));
+  }
+  const std::size_t end = source_.end_of_words(step);
+  changes.push_back({end, end, std::move(lines)});
+  return change_steps(std::move(changes), pictured() + (pictured() > step ? 1 : 0));
+}
+
+Status Document::add_text_slide(std::size_t place) {
+  RAFT_TRY(check_run());
+  // A question that moves here keeps its picture.
+  std::string focus = place == 0 ? "" : focus_of(step_before_close_ups(*played_, place - 1));
+  if (!focus.contains("show text")) focus += focus.empty() ? "show text" : ", show text";
+  Lines lines = {"## " + as_markdown(words::tr("New slide")), "", "```focus", focus, "```"};
+  lines.emplace(place == 0 ? lines.end() : lines.begin());
+  if (place > 0) return add_step_after(place - 1, std::move(lines));
+  const std::size_t line = source_.steps().front().heading.line;
+  return change_steps({{line, line, std::move(lines)}}, pictured() + 1);
+}
+
+bool Document::has_close_up(std::size_t step) const {
+  return played() != nullptr && step + 1 < steps() && close_look_of(*played_, step + 1);
+}
+
+Status Document::set_close_up(std::size_t step, bool on) {
+  RAFT_TRY(check_run());
+  if (on == has_close_up(step)) return ok();
+  if (!on) return remove(step + 1);
+  const Span span = played_->span_of(step);
+  RAFT_TRY_ASSIGN(const Told told, tell(*played_, span, decision_of_step(*played_, step)));
+  const std::vector<Decided> all = decided_in(*played_, span, [&told](const Decided& one) {
+    return one.id.event == told.event && !is_loss(one);
+  });
+  const auto look =
+      all.empty() ? std::nullopt : look_into(std::ranges::max(all, {}, &Decided::rank));
+  if (!look) return refused(words::tr("A close-up would have nothing to show here."));
+  return add_close_up(step, span.to, *look);
 }
 
 }  // namespace story

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "app/simulation/scenario/print.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/outline/moving.h"
+#include "app/teaching/lesson/outline/turns.h"
 #include "app/teaching/lesson/trims.h"
-#include "app/teaching/story/played/moving.h"
 
 namespace story {
 namespace {
@@ -101,11 +103,17 @@ std::vector<Insertion> skip_marks(const Span& span) {
 
 Result<std::vector<Insertion>> lull_marks(Played& played, const Span& span) {
   std::vector<Insertion> marks;
-  for (const auto& [from, to] : played.chronicle.lulls(span)) {
+  constexpr sim::Duration kLull{4000}, kMargin{1000};
+  std::vector<sim::Position> stirs = stirs_in(played, span);
+  stirs.push_back(span.to);
+  sim::Instant last = span.from.at;
+  for (const sim::Position& stir : stirs) {
+    const sim::Instant from = std::exchange(last, stir.at);
+    if (stir.at - from < kLull) continue;
     Span lull;
-    RAFT_TRY(move_session(played.session, from));
+    RAFT_TRY(move_session(played.session, from + kMargin));
     lull.from = played.session.position();
-    RAFT_TRY(move_session(played.session, to));
+    RAFT_TRY(move_session(played.session, sim::Instant{stir.at.millis - kMargin.millis}));
     lull.to = played.session.position();
     const bool known =
         std::any_of(played.trimmed.begin(), played.trimmed.end(), [&](const Span& old) {

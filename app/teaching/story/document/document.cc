@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/presenting/way_in.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
-#include "app/teaching/story/document/way_in.h"
 
 namespace story {
 namespace {
@@ -38,7 +38,7 @@ void Document::read(std::string text) {
     for (const std::string& error : wrong_properties(*played_)) add_problem(error, false);
   }
   if (!played_->is_whole() || !played_->lesson.way_in) return;
-  const Result<WayIn> way = find_way_in(played_->lesson, played_->session);
+  const auto way = presenting::find_way_in(played_->lesson, played_->session);
   if (!way) return add_problem(way.error().message, false);
   way_in_ = {way->event, way->hit};
 }
@@ -227,6 +227,15 @@ Status Document::set_focus_of(std::size_t step, const std::string& focus, std::s
     if (piece.line <= line && line < piece.end) place = piece.end;
   }
   return change({{place, place, {"", "```focus", focus, "```"}}});
+}
+
+Status Document::set_ring(std::size_t step, bool ring, std::size_t line) {
+  const std::string old = focus_of(step, line);
+  std::string focus;
+  for (const std::string_view item : lesson::split_at_commas(old)) {
+    if (!item.empty() && item != "show ring" && item != "show rows") focus.append(item) += ", ";
+  }
+  return set_focus_of(step, focus + (ring ? "show ring" : "show rows"), line);
 }
 
 }  // namespace story

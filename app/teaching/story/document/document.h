@@ -72,6 +72,7 @@ class Document {
   // `focus` is as in a `focus` block. Empty: none. If no such block begins at `line`, one is added
   // after the block that has this line.
   Status set_focus_of(std::size_t step, const std::string& focus, std::size_t line = 0);
+  Status set_ring(std::size_t step, bool ring, std::size_t line = 0);
   // Adds a press for the class, at the first pause of the step's commands from `at` on.
   Status add_press(std::size_t step, const sim::Position& at);
   Status set_picture(std::size_t step, bool logs);
@@ -110,6 +111,17 @@ class Document {
   // Adds a step after this one, in which no time passes. It takes over the questions at the step's
   // end. For a node at a moment inside the step, it first ends the step there.
   Status add_close_up(std::size_t step, const sim::Position& at, const CloseLook& look);
+  // The close-up that follows the step. Switched on, it looks into the step's decision.
+  bool has_close_up(std::size_t step) const;
+  Status set_close_up(std::size_t step, bool on);
+  // Adds a step with this number, whose words fill its slide. No time passes in it.
+  Status add_text_slide(std::size_t place);
+  // Gives this fresh draft the teacher's words, questions and slides of text from an earlier story,
+  // wherever a step tells the same decision. Returns the number of those that have found no place.
+  // REQUIRES: the earlier story began as a draft, too.
+  Result<std::size_t> keep_words_of(Document& earlier);
+  // True if undo() would only take back keep_words_of().
+  bool is_as_drafted() const { return undo_.size() <= carried_; }
   // Trims the step, and drops its texts. Removing the last step ends the run earlier.
   Status remove(std::size_t step);
   // Replaces this step and all later ones with a draft of the recording, which must have the same
@@ -141,6 +153,9 @@ class Document {
   // else the last one. The run keeps its first `events`, and what is about a later one goes.
   Status change_steps(std::vector<Change> changes, std::size_t pictured,
                       std::uint64_t events = kSameRun);
+  Status add_step_after(std::size_t step, Lines lines);
+  // For each step, a text that an equal step of another draft has, too.
+  std::vector<std::string> step_signs();
   // The step that the picture shows.
   std::size_t pictured() const { return source_.front().card.step - 1; }
   // Reads the last text of `from`, and keeps the present one in `to`.
@@ -157,6 +172,8 @@ class Document {
   std::vector<Change> headline_for_join(std::size_t step) const;
   std::vector<Change> title_changes(std::size_t step, const std::string& title) const;
   std::vector<Change> text_changes(std::size_t step, const std::string& text) const;
+  // Lets the picture of a drafted step show the decision that these words tell.
+  std::vector<Change> decision_changes(std::size_t step, const Told& told) const;
   Drafted drafted(std::size_t step);
   // Returns the changes that give the words of `both` to a step and the next, which become one.
   Result<std::vector<Change>> joined_words(std::size_t step, const Span& both);
@@ -172,6 +189,7 @@ class Document {
   std::vector<Problem> problems_;
   std::optional<WayInHit> way_in_;
   std::vector<std::string> undo_, redo_;
+  std::size_t carried_ = 0;  // so many of the first edits belong to the drafting
 };
 
 }  // namespace story

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/explaining/step/stops.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/story/document/document.h"

@@ -128,12 +128,12 @@ Status Document::ask(std::size_t step, const Proposal& proposal) {
   std::vector<Change> changes = {{line, line, std::move(lines)}};
   // The last sentence of a drafted text may give the answer away.
   if (played() != nullptr) {
-    RAFT_TRY_ASSIGN(const Told told, tell(*played_, played_->span_of(step)));
-    const bool spoils = told.hint != Hint::kWhyItWaits || !proposal.decided_by.empty();
+    RAFT_TRY_ASSIGN(const Told told,
+                    tell(*played_, played_->span_of(step), decision_of_step(*played_, step)));
     // A task or a caption may stand beside the drafted paragraph.
     const std::string paragraph = "\n" + told.text().text() + "\n";
     std::string text = "\n" + text_of(step) + "\n";
-    if (const std::size_t place = text.find(paragraph); spoils && place != std::string::npos) {
+    if (const std::size_t place = text.find(paragraph); place != std::string::npos) {
       text.replace(place + 1, paragraph.size() - 2, told.text(true).text());
       for (Change& one : text_changes(step, text)) changes.push_back(std::move(one));
     }

@@ -57,15 +57,6 @@ bool decides_question(const Source& source, const Piece& block) {
   return false;
 }
 
-// Returns the words that a draft would give the step, if it had this span.
-Result<Told> tell_step(Played& played, std::size_t step, const Span& span) {
-  const std::optional<CloseLook> look = close_look_of(played, step);
-  if (!look) return tell(played, span);
-  // A close-up that explains an event gets no plain title in its place.
-  RAFT_TRY_ASSIGN(const Told now, tell_close_up(played, played.span_of(step).to, *look));
-  return (now.title.empty() ? tell_any_close_up : tell_close_up)(played, span.to, *look);
-}
-
 // Returns the changes that remove this comment from the blocks, where it stands in the span.
 std::vector<Change> without_comment(const Played& played, const Source& source,
                                     std::string_view comment, const Span& span) {
@@ -139,6 +130,15 @@ Document::Drafted Document::drafted(std::size_t step) {
           text == text_of(step) || told->text(true).text() == text_of(step)};
 }
 
+std::vector<Change> Document::decision_changes(std::size_t step, const Told& told) const {
+  std::string focus = focus_of(step);
+  const std::size_t place = focus.find("show decision");
+  if (place == std::string::npos) return {};
+  focus.replace(place, focus.find(',', place) - place, told.focus.substr(0, told.focus.find(',')));
+  const Piece& block = *find_focus(step, 0);
+  return {{block.line + 1, block.end - 1, {focus}}};
+}
+
 Result<std::vector<Change>> Document::retell(std::size_t step, Drafted words, const Span& span) {
   RAFT_TRY_ASSIGN(const Told told, tell_step(*played_, step, span));
   std::vector<Change> changes;
@@ -149,6 +149,7 @@ Result<std::vector<Change>> Document::retell(std::size_t step, Drafted words, co
     return refused(
         tr("The close-up “{1}” would have nothing to show. Remove it first.", title_of(step)));
   if (words.title) changes = title_changes(step, told.title.text());
+  if (words.title) append(changes, decision_changes(step, told));
   if (words.text) append(changes, text_changes(step, told.text().text()));
   return changes;
 }
@@ -169,14 +170,18 @@ Status Document::split(const sim::Position& at) {
   const Span whole = played_->span_of(step);
   const Drafted words = drafted(step);
   RAFT_TRY_ASSIGN(const Told first, tell(*played_, {whole.from, at}));
-  RAFT_TRY_ASSIGN(const Told second, tell(*played_, {at, whole.to}));
+  const std::optional<std::uint64_t> event = decision_of_step(*played_, step);
+  RAFT_TRY_ASSIGN(const Told second,
+                  tell(*played_, {at, whole.to}, event > at.events ? event : std::nullopt));
   Lines between = source_.lines(block->end - 1, block->end);
+  if (event) append(between, {"", "```focus", first.focus, "```"});
   append(between, paragraph_lines(first.text().text()));
   append(between,
          {"", "## " + as_markdown(words.title ? second.title.text() : title_of(step)), ""});
   append(between, source_.lines(block->line, block->line + 1));
   RAFT_TRY_ASSIGN(std::vector<Change> changes, insert_lines(*played_, source_, {{at, between}}));
   append(changes, title_changes(step, first.title.text()));
+  if (words.title) append(changes, decision_changes(step, second));
   if (words.text) append(changes, text_changes(step, second.text().text()));
   return change_steps(std::move(changes), pictured() + (pictured() >= step ? 1 : 0));
 }
@@ -228,7 +233,7 @@ Status Document::move_end(std::size_t step, const sim::Position& to) {
 
 Result<std::vector<Change>> Document::joined_words(std::size_t step, const Span& both) {
   const Drafted first = drafted(step), second = drafted(step + 1);
-  RAFT_TRY_ASSIGN(const Told told, tell(*played_, both));
+  RAFT_TRY_ASSIGN(const Told told, tell(*played_, both, decision_of_step(*played_, step + 1)));
   std::string title = title_of(step);
   if (first.title) title = second.title ? told.title.text() : title_of(step + 1);
   std::vector<Change> changes = title_changes(step, title);
@@ -238,7 +243,7 @@ Result<std::vector<Change>> Document::joined_words(std::size_t step, const Span&
     append(changes, text_changes(step + 1, told.text().text()));
   } else if (second.text && second.title && title != title_of(step + 1)) {
     // The teacher's words tell the first half. The second keeps its reason, after what it explains.
-    RAFT_TRY_ASSIGN(Told own, tell(*played_, played_->span_of(step + 1)));
+    RAFT_TRY_ASSIGN(Told own, tell_step(*played_, step + 1, played_->span_of(step + 1)));
     const bool is_discreet = own.text().text() != text_of(step + 1);
     own.deeds = then(own.deeds, as_sentence(own.title));
     append(changes, text_changes(step + 1, own.text(is_discreet).text()));
@@ -251,6 +256,8 @@ Status Document::join_with_next(std::size_t step) {
   if (step + 1 >= steps()) return refused(tr("The last step ends with the run."));
   if (find_block(step, "goal") != nullptr && find_block(step + 1, "goal") != nullptr)
     return refused(tr("Both steps have a task, and a step can have only one."));
+  if (is_text_slide(*played_, step) || is_text_slide(*played_, step + 1))
+    return refused(tr("A slide of text has no picture, so it cannot join another step."));
   // A step has one picture, so a close-up that is still as drafted gives way.
   for (const std::size_t one : {step + 1, step}) {
     if (!close_look_of(*played_, one) || has_own_blocks(*played_, source_, one)) continue;
@@ -265,9 +272,9 @@ Status Document::join_with_next(std::size_t step) {
   const std::size_t picture = pictured() - (pictured() > step ? 1 : 0);
   // If a question is about one of them, the two halves stay as they are.
   const auto blocks = blocks_around_end(step);
-  if (!blocks || close_look_of(*played_, step) || close_look_of(*played_, step + 1) ||
-      find_block(step, "predict") != nullptr || decides_question(source_, blocks->first) ||
-      decides_question(source_, blocks->second))
+  if (!blocks || step_before_close_ups(*played_, step) != step ||
+      step_after_close_ups(*played_, step) != step + 1 || find_block(step, "predict") != nullptr ||
+      decides_question(source_, blocks->first) || decides_question(source_, blocks->second))
     return change_steps(std::move(changes), picture);
   const auto& [own, next] = *blocks;
   changes.push_back({own.end - 1, own.end - 1, source_.lines(next.line + 1, next.end - 1)});
@@ -334,7 +341,7 @@ Status Document::remove(std::size_t step) {
   const Piece& next = source_.steps()[step + 1].heading;
   Lines lines;
   // The questions of a close-up are about the next step, so they stay.
-  if (played() != nullptr && close_look_of(*played_, step)) {
+  if (played() != nullptr && step_before_close_ups(*played_, step) != step) {
     for (const Piece* block : closing_questions(source)) {
       append(lines, source_.lines(block->line, block->end));
       lines.emplace_back();

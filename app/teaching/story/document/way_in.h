@@ -1,25 +1,12 @@
-// Finds the event that a lesson's block `raft step` names, and writes that block.
+// Reads and writes a lesson's block `raft step`.
 #pragma once
 
 #include <cstdint>
 #include <string>
 
-#include "app/explaining/step/stops.h"
-#include "app/simulation/session/session.h"
-#include "app/teaching/lesson/lesson.h"
 #include "app/teaching/story/document/source.h"
 
 namespace story {
-
-struct WayIn {
-  std::uint64_t event = 0;
-  step::NamedStop stop;
-  std::uint64_t hit = 0;  // counted from 1
-};
-
-// REQUIRES: the lesson has a way in, and `run` is its whole run with the model answers. Errors
-// begin with the file and the line.
-Result<WayIn> find_way_in(const lesson::Lesson& lesson, const session::Session& run);
 
 // Null if the lesson has none.
 const Piece* way_in_block(const Source& source);

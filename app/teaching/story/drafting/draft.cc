@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <filesystem>
 #include <memory>
-#include <numeric>
 #include <optional>
+#include <ranges>
 #include <set>
 
 #include "app/simulation/session/bookmark_name.h"
@@ -20,13 +20,15 @@
 #include "app/teaching/story/drafting/draft_text.h"
 #include "app/teaching/story/drafting/draft_work.h"
 #include "app/teaching/story/drafting/picking.h"
-#include "app/teaching/story/drafting/point_steps.h"
-#include "app/teaching/story/points/finding.h"
+#include "app/teaching/story/drafting/plan.h"
+#include "app/teaching/story/played/blame.h"
+#include "app/teaching/story/played/passage.h"
+#include "app/teaching/story/points/own_point.h"
 #include "app/teaching/story/points/point_words.h"
 #include "app/teaching/story/questions/main_question.h"
 #include "app/teaching/story/questions/questions.h"
+#include "app/teaching/story/telling/close_up_words.h"
 #include "app/teaching/story/telling/plot.h"
-#include "app/teaching/story/telling/step_words.h"
 #include "app/teaching/story/telling/telling.h"
 #include "app/teaching/story/telling/wording.h"
 
@@ -78,29 +80,23 @@ words::Phrase bookmark_title(const std::string& text) {
 class Drafter {
  public:
   Drafter(Played& played, const Plot& plot, const DraftOptions& options)
-      : played_(played),
-        plot_(plot),
-        options_(options),
-        after_(options.after),
-        end_(played.chronicle.end()) {}
+      : played_(played), plot_(plot), options_(options), after_(options.after) {}
 
-  void plan(std::vector<session::Mark> marks) {
+  Status plan(std::vector<session::Mark> marks) {
     std::erase_if(marks, [this](const session::Mark& mark) {
       // A campaign's bookmark names what follows it, so it is no title for the step that it ends.
       return mark.kind == session::MarkKind::kExpectation || session::is_from_campaign(mark) ||
              (after_ != sim::Position{} && !is_before(after_, mark.at));
     });
-    if (plot_.chosen) {
-      steps_ = steps_for_points(played_.chronicle, plot_.points, options_.by_chance);
-      // The main question needs a step before the point.
-      if (step_that_has(steps_, plot_.points.front().seen) == 0) step_ending({});
-    } else {
-      if (after_ != sim::Position{}) steps_.push_back({after_});
-      add_bursts();
-      add_climax();
-    }
+    RAFT_TRY_ASSIGN(plan_, plan_of(played_, plot_, options_));
+    if (after_ != sim::Position{}) steps_.insert(steps_.begin(), {after_});
+    // The main question needs a step before the point, and so does that about a violation.
+    const sim::Position climax = plot_.chosen               ? plot_.points.front().seen
+                                 : played_.breaches.empty() ? sim::Position{}
+                                                            : played_.breaches.front().at();
+    if (is_before(after_, climax) && step_that_has(steps_, climax) == 0) step_ending({});
     for (const session::Mark& mark : marks) add_mark(mark);
-    if (!plot_.chosen) add_ending();
+    return plot_.chosen ? ok() : add_ending();
   }
 
   // Does the next part of the work that follows plan(). Returns true after the last one.
@@ -111,12 +107,10 @@ class Drafter {
       offers_.resize(steps_.size());
     } else if (told_.size() < offers_.size()) {
       RAFT_TRY(tell_next_step());
-      if (told_.size() == offers_.size()) RAFT_TRY(write_steps());
-    } else if (opened_ < plot_.with_close_ups.size()) {
+      if (told_.size() == offers_.size()) write_steps();
+    } else if (options_.close_ups && opened_ < plot_.points.size()) {
       RAFT_TRY(open_point(opened_++));
     } else {
-      if (conclusion_) steps_.push_back(*conclusion_);
-      if (plot_.chosen) RAFT_TRY(add_morals());
       return true;
     }
     return false;
@@ -128,13 +122,8 @@ class Drafter {
  private:
   Status tell_next_step() {
     const std::size_t step = told_.size();
-    RAFT_TRY_ASSIGN(Told told, tell(played_, shown_span(step)));
-    for (const Point& point : plot_.points) {
-      const words::Phrase proof = read_back_words(point, shown_span(step));
-      if (plot_.chosen && !proof.empty() &&
-          played_.chronicle.headlines(shown_span(step)).back().news == News::kAnswer)
-        told.reason = told.discreet = proof;
-    }
+    RAFT_TRY_ASSIGN(Told told, tell(played_, shown_span(step), steps_[step].event));
+    steps_[step].event = told.event;
     told_.push_back(std::move(told));
     if (questions_ == 0 || !steps_[step].questions.empty()) return ok();
     const Span next =
@@ -143,41 +132,37 @@ class Drafter {
     return ok();
   }
 
-  Status write_steps() {
+  void write_steps() {
     pick_questions(offers_, questions_, steps_);
     for (std::size_t i = 0; i < steps_.size(); ++i) write_words(i, told_[i]);
-    if (plot_.chosen) {
-      for (std::size_t i = 0; i < steps_.size(); ++i) RAFT_TRY(lead_over(i));
-    } else if (steps_.size() > 1 && told_.back().quiet) {
-      conclusion_ = std::move(steps_.back());
-      steps_.pop_back();
-    }
-    return ok();
   }
 
-  // A teacher's mark may describe its picture, or announce the next command. Its step fits both if
-  // it names that command.
-  Status lead_over(std::size_t number) {
-    DraftStep& step = steps_[number];
-    if (!told_[number].quiet || !kept_.contains(step.end.events) || !is_followed_at_once(step.end))
-      return ok();
-    const Headline& command = played_.chronicle.headlines({step.end, end_}).front();
-    RAFT_TRY_ASSIGN(const Passage next, passage_of(played_, {step.end, command.at}));
-    step.text = words::phrase("Next: {1}", deed_words(next, command));
-    if (skips_news(number))
-      step.text = then(words::phrase("The story skips a part of the run."), step.text);
-    return ok();
-  }
-
+  // The close-up follows the answer to the point's question, which it would give away.
   Status open_point(std::size_t number) {
-    const Point& point = plot_.with_close_ups[number];
-    // Each run begins with an election, which needs a close-up only if the teacher asks for it.
-    const bool is_routine =
-        !plot_.chosen && point.kind == PointKind::kElection && point.term.value == 1;
-    if (is_routine || !is_before(after_, point.seen) || is_outside(point.seen)) return ok();
+    const std::optional<Decided>& deciding = plan_.deciding[number];
+    const std::optional<CloseLook> look = deciding ? look_into(*deciding) : std::nullopt;
+    if (!look || played_.session.command_at(deciding->id.event) != nullptr ||
+        !is_before(after_, deciding->position()) || is_outside(deciding->position()))
+      return ok();
     const sim::Position answered = plot_.chosen ? answered_[number] : sim::Position{};
-    return add_close_ups(played_, point,
-                         std::max(answered, {after_.at, after_.events + 1}, is_before), steps_);
+    std::size_t host = step_that_has(steps_, std::max(deciding->position(), answered, is_before));
+    while (host + 1 < steps_.size() && steps_[host + 1].close_up) ++host;
+    std::vector<Question>& asked = steps_[host].questions;
+    // A question needs the cluster in sight, and a close-up could answer one about the present.
+    if (!asked.empty() && (look->message == 0 || !asked.front().decided_by.empty())) return ok();
+    RAFT_TRY_ASSIGN(const Told told, tell_close_up(played_, steps_[host].end, *look));
+    if (told.title.empty() || std::ranges::contains(steps_, told.focus, &DraftStep::focus))
+      return ok();
+    DraftStep step{.end = steps_[host].end,
+                   .title = told.title,
+                   .text = told.reason,
+                   .focus = told.focus,
+                   .questions = std::exchange(asked, {}),
+                   .notes = told.notes,
+                   .close_up = true,
+                   .message = look->message};
+    steps_.insert(steps_.begin() + static_cast<std::ptrdiff_t>(host + 1), std::move(step));
+    return ok();
   }
 
   // Returns the number of questions that it has asked.
@@ -213,43 +198,12 @@ class Drafter {
     return true;
   }
 
-  // The rule of each point follows the step in which it ends. The last rule ends the draft.
-  Status add_morals() {
-    const Point& last = last_to_end(plot_.points);
-    for (const Point& point : plot_.points) {
-      if (&point != &last) RAFT_TRY(add_moral(point, step_that_has(steps_, point.ends)));
-    }
-    return add_moral(last, steps_.size() - 1);
-  }
-
-  Status add_moral(const Point& point, std::size_t host) {
-    const sim::Position end = steps_[host].end;
-    while (host + 1 < steps_.size() && steps_[host + 1].end == end) ++host;
-    RAFT_TRY_ASSIGN(const Moment now, moment_at(played_.session, end));
-    const StepWords moral = moral_step(now, point);
-    DraftStep step{.end = end,
-                   .title = moral.title,
-                   .text = moral.text,
-                   .focus = moral.focus,
-                   .notes = words_of(point).sentence};
-    // A question about the next step is asked last.
-    std::vector<Question>& asked = steps_[host].questions;
-    while (host + 1 < steps_.size() && !asked.empty() && asked.back().decided_by.empty()) {
-      step.questions.insert(step.questions.begin(), std::move(asked.back()));
-      asked.pop_back();
-    }
-    steps_.insert(steps_.begin() + static_cast<std::ptrdiff_t>(host + 1), std::move(step));
-    return ok();
-  }
-
   // True if the step leaves out more than failed elections and clients that give up.
   bool skips_news(std::size_t step) const {
     const Span skipped{span_of(step).from, shown_span(step).from};
     if (!plot_.chosen) return skipped.from != skipped.to;
-    const std::span<const Headline> all = played_.chronicle.headlines(skipped);
-    return std::any_of(all.begin(), all.end(), [](const Headline& one) {
-      return one.commanded || one.news == News::kLeader;
-    });
+    return std::ranges::any_of(turns_in(played_, skipped),
+                               [](const Decided& one) { return one.command || is_victory(one); });
   }
 
   Span span_of(std::size_t step) const {
@@ -275,200 +229,179 @@ class Drafter {
     return !step.title.empty() || !step.caption.empty();
   }
 
-  // In the draft of a point, a mark joins the step whose picture it would only repeat. A bookmark
-  // just before a command does not, because it may name that command.
-  bool joins_last_step(const session::Mark& mark) {
-    const auto step = std::find_if(steps_.rbegin(), steps_.rend(), [&](const DraftStep& one) {
-      return !is_before(mark.at, one.end);
+  // A step does not need two ends between which nothing new happens. So a mark may join the step
+  // before it, or move that step's end. A link keeps its end, at which its messages fly.
+  DraftStep& step_for(const session::Mark& mark, bool is_named) {
+    constexpr sim::Duration kSoon{8000};
+    const auto last = std::ranges::find_if(steps_ | std::views::reverse, [&](const DraftStep& one) {
+      return !is_before(mark.at, one.end) || (one.event != 0 && one.event <= mark.at.events);
     });
-    if (step == steps_.rend() || is_marked(*step) ||
-        !played_.chronicle.headlines({step->end, mark.at}).empty() ||
-        !played_.chronicle.ballots({step->end, mark.at}).empty())
-      return false;
-    if (mark.kind != session::MarkKind::kBookmark) {
-      step->caption = mark.text + "\n";
-    } else if (session::is_named(mark)) {
-      if (is_followed_at_once(mark.at)) return false;
-      step->title = bookmark_title(mark.text);
-    }
-    kept_.insert(step->end.events);
-    return true;
+    if (last == steps_.rend() || is_marked(*last) || last->end == after_ ||
+        last->shown_from == last->end || kept_.contains(last->end.events))
+      return step_ending(mark.at);
+    const Span between{last->end, mark.at};
+    const bool is_bookmark = mark.kind == session::MarkKind::kBookmark;
+    // A bookmark just before a command may name that command.
+    if (plot_.chosen && !is_before(mark.at, last->end) && turns_in(played_, between).empty() &&
+        !(is_named && is_followed_at_once(mark.at)))
+      return *last;
+    // Soon after a step, a name is that step's title, and a long caption is its reason.
+    const bool late = mark.at.at > last->end.at + kSoon;
+    const bool speaks = is_bookmark ? is_named && late : late || fits_a_headline(mark.text);
+    if (is_before(mark.at, last->end) ||
+        (!speaks && !last->is_link && turns_in(played_, between).empty()))
+      last->end = mark.at;
+    return step_ending(mark.at);
   }
 
   void add_mark(const session::Mark& mark) {
-    if (plot_.chosen && joins_last_step(mark)) return;
-    constexpr sim::Duration kSoon{8000};
     const bool named = mark.kind == session::MarkKind::kBookmark && session::is_named(mark);
-    // A step does not need two ends between which nothing new happens.
-    for (const Burst& burst : played_.chronicle.bursts()) {
-      const bool cuts_short = !is_before(mark.at, burst.point) && is_before(mark.at, burst.span.to);
-      // Soon after a point, a name is that point's title, and a long caption is its reason.
-      const bool late = mark.at.at - burst.span.to.at > kSoon;
-      const bool speaks = mark.kind == session::MarkKind::kBookmark
-                              ? named && late
-                              : late || fits_a_headline(mark.text);
-      const bool only_waits = !speaks && !is_before(mark.at, burst.span.to) &&
-                              played_.chronicle.headlines({burst.span.to, mark.at}).empty() &&
-                              !played_.chronicle.stirs({burst.span.to, mark.at});
-      if (!cuts_short && !only_waits) continue;
-      for (DraftStep& step : steps_) {
-        if (step.end == burst.span.to && !is_marked(step) && step.shown_from != step.end &&
-            step.end != after_ && !kept_.contains(step.end.events))
-          step.end = mark.at;
-      }
-    }
-    std::stable_sort(steps_.begin(), steps_.end(),
-                     [](auto& a, auto& b) { return is_before(a.end, b.end); });
-    DraftStep& step = step_ending(mark.at);
-    kept_.insert(mark.at.events);
+    DraftStep& step = step_for(mark, named);
+    kept_.insert(step.end.events);
     if (is_outside(mark.at)) step.shown_from = mark.at;
     if (named) step.title = bookmark_title(mark.text);
     if (mark.kind != session::MarkKind::kBookmark) step.caption += mark.text + "\n";
   }
 
-  // A story of some length ends with how things stand.
-  void add_ending() {
-    constexpr std::size_t kShortStory = 2;
-    const bool rests = !steps_.empty() && steps_.back().end != after_ && !cut_short_ &&
-                       !played_.chronicle.stirs({steps_.back().end, end_});
-    // A caption at the end is the teacher's own conclusion.
-    const bool concluded =
-        rests && (!steps_.back().caption.empty() || steps_.size() <= kShortStory);
-    if (concluded && steps_.back().end == end_ && is_marked(steps_.back())) return;
-    if (rests && steps_.size() <= kShortStory && !is_marked(steps_.back())) {
-      steps_.back().end = end_;
-    } else if (steps_.empty() || after_ != end_) {
-      steps_.push_back({.end = end_, .shown_from = is_outside(end_) ? end_ : sim::Position{}});
+  // The lesson plays the whole run. It ends with how things stand, if that is another picture.
+  Status add_ending() {
+    const sim::Position end = played_.end;
+    if (!steps_.empty() && steps_.back().end == end) return ok();
+    RAFT_TRY_ASSIGN(const picture::Content picture,
+                    picture_of(played_, {.end = end}, steps_.empty() ? after_ : steps_.back().end));
+    const bool rests =
+        !steps_.empty() && steps_.back().end != after_ && !plan_.shown &&
+        !is_marked(steps_.back()) &&
+        (picture == plan_.last_picture ||
+         (!steps_.back().is_link && stirs_in(played_, {steps_.back().end, end}).empty()));
+    if (rests) {
+      steps_.back().end = end;
+    } else {
+      steps_.push_back({.end = end, .shown_from = is_outside(end) ? end : sim::Position{}});
     }
+    return ok();
   }
 
   // True if a long run is trimmed there.
   bool is_outside(const sim::Position& at) const {
-    return cut_short_ && (is_before(at, shown_.from) || is_before(shown_.to, at));
+    return plan_.shown && (is_before(at, plan_.shown->from) || is_before(plan_.shown->to, at));
   }
 
-  // True if a question at or after the step could be answered from its hint.
-  bool hint_spoils(std::size_t step, Hint hint) const {
-    const auto changes_things = [](const Headline& one) {
-      return one.news >= News::kHeal && one.news <= News::kCrash;
-    };
+  // How things stand could answer the next question, unless a fault or a repair comes first.
+  bool is_asked_about(std::size_t step) const {
     for (std::size_t later = step; later < steps_.size(); ++later) {
-      const std::span<const Headline> news = played_.chronicle.headlines(span_of(later));
-      if (later > step && std::any_of(news.begin(), news.end(), changes_things)) break;
-      for (const Question& question : steps_[later].questions) {
-        if (gives_away(hint, question.topic)) return true;
-      }
+      const auto changes_things = [this](const Decided& one) {
+        return is_deed(played_, one) && one.rank() >= decisions::Rank::kTurn;
+      };
+      if (later > step && !decided_in(played_, span_of(later), changes_things).empty()) break;
+      if (!steps_[later].questions.empty()) return true;
     }
     return false;
   }
 
   // The answer to a question about a stale read is worked out from the stores.
   bool asks_about_a_store(std::size_t step) const {
-    if (step + 1 == steps_.size() || steps_[step].questions.empty()) return false;
-    const std::span<const Headline> next = played_.chronicle.headlines(span_of(step + 1));
-    return std::any_of(next.begin(), next.end(),
-                       [](const Headline& one) { return one.newer != 0; });
+    return step + 1 < steps_.size() && !steps_[step].questions.empty() &&
+           std::ranges::any_of(breaches_in(played_, span_of(step + 1)), &Breach::newer);
   }
 
-  bool is_followed_at_once(const sim::Position& at) const {
-    const std::span<const Headline> later = played_.chronicle.headlines({at, end_});
-    return !later.empty() && later.front().commanded &&
-           later.front().at.at - at.at <= sim::ticks(plot_.chosen ? 3 : 0);
+  // Returns the command that is given at once after this moment.
+  std::optional<Decided> command_after(const sim::Position& at) const {
+    decisions::Reader reader = played_.session.decisions();
+    const Decided* next =
+        reader.first(decisions::after_event(at.events), decisions::after_event(played_.end.events),
+                     {}, [this](const Decided& one) { return is_turn(played_, one); });
+    if (next == nullptr || !next->command || next->at - at.at > sim::ticks(plot_.chosen ? 3 : 0))
+      return std::nullopt;
+    return *next;
+  }
+  bool is_followed_at_once(const sim::Position& at) const { return command_after(at).has_value(); }
+
+  words::Phrase commands_of(std::uint64_t event) const {
+    decisions::Reader reader = played_.session.decisions();
+    const Decided* command = reader.latest(
+        decisions::after_event(event), {},
+        [](const Decided& one) { return one.command != nullptr; }, event);
+    return command == nullptr ? words::Phrase() : deed_words(played_, *command);
   }
 
-  void write_words(std::size_t index, const Told& told) {
+  // The rule of a point stands over the slide that shows it.
+  Told with_rules(std::size_t index, Told told) const {
+    bool has_rule = false;
+    for (std::size_t i = 0; i < plot_.points.size(); ++i) {
+      const Point& point = plot_.points[i];
+      if (!shown_span(index).has(point.seen) || (!plot_.chosen && (i > 0 || !plan_.deciding[i])))
+        continue;
+      const PointWords words = words_of(point);
+      // What is missing is told by the answer, and not by the last decision before it.
+      const bool is_plain = told.event != 0 && !(point.own && !point.own->last);
+      if (std::exchange(has_rule, true)) {
+        told.notes = then(then(told.notes, as_sentence(words.moral)), words.because);
+      } else if (words.moral.empty() && is_plain) {
+        if (!words.because.empty()) told.reason = words.because;
+      } else {
+        const bool has_breach = !breaches_in(played_, shown_span(index)).empty();
+        const bool is_commanded = played_.session.command_at(told.event) != nullptr;
+        if (has_breach) told.deeds = then(told.deeds, as_sentence(told.title));
+        if (is_commanded && !has_breach && point.kind != PointKind::kRestart)
+          told.deeds = then(told.deeds, commands_of(told.event));
+        told.deeds = then(told.deeds, words.sentence);
+        told.title = words.moral.empty() ? words.title : words.moral;
+        told.notes = then(told.reason, told.notes);
+        told.reason = words.because;
+        if (!has_breach) told.standing = {};
+      }
+    }
+    return told;
+  }
+
+  void write_words(std::size_t index, const Told& plain) {
     DraftStep& step = steps_[index];
+    const Told told = with_rules(index, plain);
+    const bool is_quiet =
+        told.event == 0 && told.title == plain.title && told.deeds.empty() && told.around.empty();
     step.focus = told.focus;
     step.notes = told.notes;
-    if (!step.focus.empty() && asks_about_a_store(index)) step.focus += ", panel store";
+    if (asks_about_a_store(index)) step.focus += ", panel store";
     const std::string caption(lesson::trimmed(step.caption));
 
     step.text = told.deeds;
-    if (step.title.empty() && told.quiet && !caption.empty() && fits_a_headline(caption)) {
+    if (step.title.empty() && is_quiet && !caption.empty() && fits_a_headline(caption)) {
       step.title = words::Phrase::as_is(caption);
       step.caption.clear();
     } else if (step.title.empty()) {
       step.title = told.title;
-    } else if (!told.quiet) {
+    } else {
       step.text = then(step.text, as_sentence(told.title));
     }
     // A caption is the teacher's own explanation, unless it may announce the next command.
-    const bool announces = !told.quiet && is_followed_at_once(step.end);
-    if (caption.empty() || announces || (plot_.chosen && !told.quiet && fits_a_headline(caption)))
-      step.text = then(step.text, hint_spoils(index, told.hint) ? told.discreet : told.reason);
-    step.text = then(step.text, told.others);
+    const std::optional<Decided> next = command_after(step.end);
+    const bool explains =
+        caption.empty() || (!is_quiet && (next || (plot_.chosen && fits_a_headline(caption))));
+    if (explains) step.text = then(step.text, told.reason);
+    if (explains && !is_asked_about(index)) step.text = then(step.text, told.standing);
+    step.text = then(step.text, told.around);
+    // A teacher's mark may describe its picture, or announce the next command. Its step fits both
+    // if it names that command.
+    if (plot_.chosen && is_quiet && next && kept_.contains(step.end.events))
+      step.text = words::phrase("Next: {1}", deed_words(played_, *next));
+    if (index + 1 == steps_.size() && (plot_.stopped_early || blame_of(played_).stopped_early))
+      step.text = then(step.text, words::phrase("The search for a cause stopped early."));
     if (skips_news(index))
       step.text = then(words::phrase("The story skips a part of the run."), step.text);
-  }
-
-  void add_bursts() {
-    std::vector<Burst> bursts = played_.chronicle.bursts();
-    std::erase_if(bursts, [this](const Burst& burst) { return !is_before(after_, burst.span.to); });
-    // The kind of network that a run begins with is no point of its own.
-    std::erase_if(bursts, [this](const Burst& burst) {
-      const std::span<const Headline> all = played_.chronicle.headlines(burst.span);
-      return burst.span.to.at == sim::Instant{} && all.size() == 1 &&
-             all.front().is<sim::SetNetwork>();
-    });
-    // Where there is too much to tell, a setting is told in the next step.
-    const auto is_setting = [](const Burst& burst) { return burst.news == News::kSetting; };
-    const auto settings = std::count_if(bursts.begin(), bursts.end(), is_setting);
-    if (bursts.size() - static_cast<std::size_t>(settings) >= kMostDraftSteps)
-      std::erase_if(bursts, is_setting);
-    // The stretch has the first violation, and a step before it for the question.
-    const auto climax = std::find_if(bursts.begin(), bursts.end(), [](const Burst& burst) {
-      return burst.news == News::kViolation;
-    });
-    const auto weight = [&](std::size_t first) {
-      const auto begin = bursts.begin() + static_cast<std::ptrdiff_t>(first);
-      const auto end = begin + kMostDraftSteps - 1;
-      const bool has_climax = climax < end && (first == 0 || begin < climax);
-      return std::accumulate(begin, end, has_climax ? 1000 : 0, [](int sum, const Burst& burst) {
-        return sum + (burst.news >= News::kLeader ? 3 : 1);
-      });
-    };
-    cut_short_ = bursts.size() >= kMostDraftSteps;
-    std::size_t first = 0;
-    for (std::size_t i = 1; cut_short_ && i + kMostDraftSteps - 1 <= bursts.size(); ++i) {
-      if (weight(i) > weight(first)) first = i;
-    }
-    for (std::size_t i = first; i < std::min(bursts.size(), first + kMostDraftSteps - 1); ++i) {
-      DraftStep& step = step_ending(bursts[i].span.to);
-      if (i == first && first > 0) step.shown_from = bursts[i].span.from;
-    }
-    if (cut_short_) shown_ = {bursts[first].span.from, bursts[first + kMostDraftSteps - 2].span.to};
-  }
-
-  // Gives the first violation a step of its own, and makes sure that a step comes before it.
-  void add_climax() {
-    const Headline* violation = played_.chronicle.first_violation();
-    const std::vector<Burst>& bursts = played_.chronicle.bursts();
-    const auto climax = std::find_if(bursts.begin(), bursts.end(), [&](const Burst& burst) {
-      return violation != nullptr && burst.span.has(violation->at);
-    });
-    if (climax == bursts.end() || !is_before(after_, violation->at)) return;
-    const auto has_end_in = [this](const sim::Position& from, const sim::Position& to) {
-      return std::any_of(steps_.begin(), steps_.end(), [&](const DraftStep& step) {
-        return !is_before(step.end, from) && !is_before(to, step.end);
-      });
-    };
-    if (!has_end_in(violation->at, climax->span.to)) step_ending(climax->span.to);
-    if (!has_end_in({}, climax->span.from)) step_ending(climax->span.from);
   }
 
   Played& played_;
   const Plot& plot_;
   const DraftOptions& options_;
-  sim::Position after_, end_;
-  std::vector<DraftStep> steps_;
-  std::optional<DraftStep> conclusion_;  // it waits here until the close-ups are added
+  sim::Position after_;
+  Plan plan_;
+  std::vector<DraftStep>& steps_ = plan_.steps;
   Offers offers_;
   std::vector<Told> told_;
   std::size_t questions_ = 0;            // beside the main one
   std::size_t opened_ = 0;               // so many points have their close-ups
   std::vector<sim::Position> answered_;  // where the main question of each point is decided
-  bool cut_short_ = false;               // the steps cover only a stretch of the run
-  Span shown_{};                         // that stretch
   std::set<std::uint64_t> kept_;         // the events of the marks
 };
 
@@ -518,15 +451,17 @@ struct DraftWork::State {
   }
 
   Status plan_steps() {
+    for (const Point& point : options.points) {
+      if (is_before(played->end, point.ends))
+        return Error{Code::kNotFound, "the run does not show this point; choose another one"};
+    }
     const auto progress = [this](std::uint64_t permille) { return report(1, permille); };
     RAFT_TRY_ASSIGN(const Plot* plot, plot_of(*played, options.points, progress, options.later));
     drafter = std::make_unique<Drafter>(*played, *plot, options);
     // A lesson plays with the built-in core. If that changes the run, the marks have no place in
     // it.
     const session::Line line(recording, recording.active);
-    drafter->plan(played->chronicle.end() == line.end() ? line.marks()
-                                                        : std::vector<session::Mark>{});
-    return ok();
+    return drafter->plan(played->end == line.end() ? line.marks() : std::vector<session::Mark>{});
   }
 
   Result<std::optional<Draft>> write() const {

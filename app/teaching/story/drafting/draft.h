@@ -25,12 +25,13 @@ struct DraftOptions {
   // If it returns false, a point's draft fails with kUnavailable. A draft of everything only stops
   // its searches, and its last step says so.
   session::Progress progress{};
-  // The points to show, as any replay has them. None: everything, in order. A point's main question
+  // The points to show, as this run has them. None: everything, in order. A point's main question
   // counts among `questions`, and is asked even if that is 0.
   std::vector<Point> points{};
   std::string name{};  // of the run. It is the title if the run has no title and no point
   // The events of commands that the point needs only by chance. Their time is skipped.
   std::vector<std::uint64_t> by_chance{};
+  bool close_ups = true;
   // If set, a long search for a cause is left there, and the draft fails with kUnavailable.
   BlameSearches* later = nullptr;
 };
@@ -46,6 +47,8 @@ struct DraftStep {
   // True if no time passes, and a close-up shows how the step before has come about.
   bool close_up = false;
   std::uint64_t message = 0;  // the one that the close-up opens; 0: it opens a node
+  std::uint64_t event = 0;    // whose decision it shows; 0: it shows how things stand
+  bool is_link = false;       // that decision is in the chain of a point
 };
 
 struct Draft {
@@ -56,9 +59,9 @@ struct Draft {
 };
 
 // Drafts the active branch as a lesson with the same run, in the current language. Each step
-// makes one point, and ends where that is visible. Bookmarks and captions add steps. The first
+// shows one decision, and ends while its messages fly. Bookmarks and captions add steps. The first
 // violation always has a step of its own. Errors: those of session::scenario_text();
-// kInvalidArgument if the run is too long for a lesson; kNotFound if it lacks a point.
+// kInvalidArgument if the run is too long for a lesson; kNotFound if it ends before a point.
 // A point's lesson ends as soon as the point, the last command and the last mark are told.
 Result<Draft> draft_with_steps(const session::Recording& recording, const DraftOptions& options);
 // Returns only the Markdown.

@@ -106,7 +106,7 @@ Result<std::string> markdown_of(const Draft& draft, const Source& bare, Played& 
       lines.insert(lines.end(), more.begin(), more.end());
     }
     const bool is_last = i + 1 == steps.size();
-    if (is_last && end == played.chronicle.end()) {
+    if (is_last && end == played.end) {
       frame.push_back({whole.end, whole.end, std::move(lines)});
       break;
     }

@@ -4,11 +4,11 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
-#include <span>
 #include <utility>
 
 #include "app/checking/experiment/same_course.h"
 #include "app/checking/experiment/same_violation.h"
+#include "app/teaching/lesson/outline/turns.h"
 #include "app/teaching/story/played/blame_searches.h"
 #include "app/teaching/story/points/finding.h"
 
@@ -43,7 +43,7 @@ Blame blame_for(const Played& played, std::unique_ptr<experiment::Outcome> outco
                 const BlameRunner& runner) {
   constexpr std::uint64_t kMostEvents = 3'000'000;  // after a few seconds, nothing is blamed
   const auto found = runner.run(std::make_unique<experiment::Search>(
-      played.session.recording(), played.chronicle.end(), std::move(outcome),
+      played.session.recording(), played.end, std::move(outcome),
       experiment::SearchOptions{
           .may_go = may_be_blamed, .other_seeds = 1, .most_events = kMostEvents}));
   if (!found) return {.stopped_early = true};
@@ -57,22 +57,20 @@ Blame blame_for(const Played& played, std::unique_ptr<experiment::Outcome> outco
 }
 
 Blame blame_by_experiment(const Played& played, const BlameRunner& runner) {
-  const sim::Position end = played.chronicle.end();
-  const std::span<const Headline> all = played.chronicle.headlines({{}, end});
-  const auto is_suspect = [](const Headline& one) {
-    return one.command != nullptr && may_be_blamed(*one.command);
+  const sim::Position end = played.end;
+  const auto is_suspect = [&played](const Decided& one) {
+    return is_deed(played, one) && may_be_blamed(*one.command);
   };
-  if (std::none_of(all.begin(), all.end(), is_suspect)) return {};
-  const Headline* violation = played.chronicle.first_violation();
-  if (violation == nullptr) {
+  if (!last_decided(played, end, is_suspect)) return {};
+  if (played.breaches.empty()) {
     auto acting = experiment::search_for_acting_mistakes(played.session.recording(), end);
     if (acting == nullptr) return {};
     const auto found = runner.run(std::move(acting));
     if (!found) return {.stopped_early = true};
     return {experiment::acting_mistakes(*found).value_or(raft::MistakeSet{})};
   }
-  return blame_for(played, experiment::same_violation(violation->property, violation->at.events),
-                   runner);
+  const check::Violation& first = played.breaches.front().violation;
+  return blame_for(played, experiment::same_violation(first.property, first.event), runner);
 }
 
 }  // namespace
@@ -85,9 +83,8 @@ Blame blame_of(Played& played, const session::Progress& progress, BlameSearches*
 Point with_blame(Point point, Played& played, const session::Progress& progress,
                  BlameSearches* later) {
   if (point.mistakes.empty() && !point.lost_disk) return point;
-  const Headline* first = played.chronicle.first_violation();
-  const bool is_first =
-      first != nullptr && first->property == point.property && first->at == point.seen;
+  const bool is_first = !played.breaches.empty() && played.breaches.front().at() == point.seen &&
+                        played.breaches.front().violation.property == point.property;
   const Blame blame = is_first || (played.blame && played.blame->stopped_early)
                           ? blame_of(played, progress, later)
                           : blame_for(played, same_point(point, Likeness::kSameNodes),

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/teaching/story/played/moving.h"
+#include "app/teaching/lesson/outline/moving.h"
 
 namespace story {
 

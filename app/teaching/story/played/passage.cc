@@ -1,29 +1,29 @@
 #include "app/teaching/story/played/passage.h"
 
-#include <algorithm>
 #include <utility>
 
 namespace story {
 
-std::vector<const Headline*> Passage::all(News news) const {
-  std::vector<const Headline*> found;
-  for (const Headline& one : headlines()) {
-    if (one.news == news) found.push_back(&one);
+std::vector<const Decided*> Passage::all(const Fits& fits) const {
+  std::vector<const Decided*> found;
+  for (const Decided& one : decided) {
+    if (fits(one)) found.push_back(&one);
   }
   return found;
 }
 
-bool Passage::has_had(News news) const {
-  const std::span<const Headline> earlier = played.chronicle.headlines({{}, span.from});
-  return std::any_of(earlier.begin(), earlier.end(),
-                     [news](const Headline& one) { return one.news == news; });
+std::optional<Decided> Passage::last_turn_before() const {
+  return earlier([this](const Decided& one) { return is_turn(played, one); });
 }
 
-const sim::RequestView* Passage::request_of(const Headline& headline) const {
+std::vector<const Decided*> Passage::deeds() const {
+  return all([this](const Decided& one) { return is_deed(played, one); });
+}
+
+const sim::RequestView* Passage::request_of(const Decided& command) const {
   const sim::Requests& all = after.view.requests;
-  if (headline.request != 0) return &all[static_cast<std::size_t>(headline.request - 1)];
-  for (std::size_t i = all.size(); headline.news == News::kRequest && i-- > 0;) {
-    if (all[i].call_event == headline.at.events) return &all[i];
+  for (std::size_t i = all.size(); i-- > 0;) {
+    if (all[i].call_event == command.id.event) return &all[i];
   }
   return nullptr;
 }
@@ -31,13 +31,19 @@ const sim::RequestView* Passage::request_of(const Headline& headline) const {
 Result<Passage> passage_of(Played& played, const Span& span) {
   RAFT_TRY_ASSIGN(Moment before, moment_at(played.session, span.from));
   RAFT_TRY_ASSIGN(Moment after, moment_at(played.session, span.to));
-  // After a violation, the cluster forgets that it has committed a replaced entry.
-  for (Moment* moment : {&before, &after}) {
-    std::erase_if(moment->open, [&](const OpenEntry& open) {
-      return played.chronicle.lives().of(*open.entry).is_committed(moment->view.position.events);
-    });
+  const auto matters = [](const Decided& one) {
+    return one.rank() >= decisions::Rank::kStep && !is_loss(one);
+  };
+  return Passage{played, span, std::move(before), std::move(after),
+                 decided_in(played, span, matters)};
+}
+
+std::vector<const Breach*> breaches_in(const Played& played, const Span& span) {
+  std::vector<const Breach*> found;
+  for (const Breach& one : played.breaches) {
+    if (span.has(one.at())) found.push_back(&one);
   }
-  return Passage{played, span, std::move(before), std::move(after)};
+  return found;
 }
 
 }  // namespace story

@@ -1,11 +1,11 @@
-// A span of a run together with the states at both ends. Its titles, texts and questions are all
+// A span of a run together with its decisions, and the states at both ends. The questions are
 // worked out from this.
 #pragma once
 
-#include <span>
+#include <optional>
 #include <vector>
 
-#include "app/teaching/lesson/outline/played.h"
+#include "app/teaching/lesson/outline/turns.h"
 #include "app/teaching/story/played/moment.h"
 
 namespace story {
@@ -14,17 +14,23 @@ struct Passage {
   Played& played;
   Span span;
   Moment before, after;
+  std::vector<Decided> decided;  // without routine and losses
 
-  std::span<const Headline> headlines() const { return played.chronicle.headlines(span); }
-  const EntryLives& lives() const { return played.chronicle.lives(); }
-  std::vector<const Headline*> all(News news) const;
-  // True if the run has such news before the passage. A rule is not explained again then.
-  bool has_had(News news) const;
-  // Returns the request that the headline is about, as it stands at the end. Null if there is none.
-  const sim::RequestView* request_of(const Headline& headline) const;
+  std::vector<const Decided*> all(const Fits& fits) const;
+  bool has(const Fits& fits) const { return !all(fits).empty(); }
+  // Returns the last such decision before the passage.
+  std::optional<Decided> earlier(const Fits& fits) const {
+    return last_decided(played, span.from, fits);
+  }
+  std::optional<Decided> last_turn_before() const;
+  std::vector<const Decided*> deeds() const;
+  // Returns the request that a command has sent, as it stands at the end. Null if there is none.
+  const sim::RequestView* request_of(const Decided& command) const;
 };
 
 // Moves the session to the end of the span. Errors: those of Session::seek().
 Result<Passage> passage_of(Played& played, const Span& span);
+
+std::vector<const Breach*> breaches_in(const Played& played, const Span& span);
 
 }  // namespace story

@@ -32,8 +32,7 @@ void find_read(Watch& watch) {
                               .begins = call_of(*get),
                               .request = get->id},
                              Intention::kRoutine);
-  read.is_about(write).shows(watch.memory().confirmation_at(get->answered));
-  if (read.point.deciding.empty()) read.shows_disk(get->answered);
+  read.is_about(write);
 }
 
 void add_safe_read(Watch& watch, const sim::RequestView& get, const sim::NodeView& leader) {
@@ -52,7 +51,7 @@ void add_safe_read(Watch& watch, const sim::RequestView& get, const sim::NodeVie
                  .request = get.id},
                 newer != nullptr || is_aimed ? Intention::kStaged : Intention::kRoutine);
   if (old != nullptr) waiting.point.read = shortened(words::value_label(key, old->value));
-  waiting.is_about(newer).shows(memory.last_loss_from(leader.id));
+  waiting.is_about(newer);
   for (const NodeId id : waiting.point.nodes) waiting.rests_on(memory.absence_of(id));
   await_answer(watch, waiting);
 }
@@ -62,15 +61,14 @@ void find_safe_read(Watch& watch) {
   if (fact.kind != sim::FactKind::kRequest || fact.client >= sim::kFirstWorkloadClient ||
       watch.request(fact.message).call_event != fact.event)
     return;
-  watch.follow([&watch, id = fact.message, asked = CloseUp()]() mutable {
+  watch.follow([&watch, id = fact.message, asked = fact.at]() mutable {
     const sim::RequestView& get = watch.request(id);
     if (get.returned || !is_safe_get(watch, get)) return true;
     if (get.passage != sim::Passage::kArrived || get.backing_off) return false;
-    const CloseUp last = watch.memory().arrival({get.asked}, "request");
-    if (last && last->from.client == get.client) asked = last;
+    if (watch.fact().kind == sim::FactKind::kReceive && watch.fact().from.client == get.client)
+      asked = watch.now().at;
     const sim::NodeView& node = watch.node(get.asked);
-    if (watch.now().at - (asked ? asked->at.at : get.called) < kVisibleWait ||
-        !analysis::is_up(node) || !analysis::leads(node) ||
+    if (watch.now().at - asked < kVisibleWait || !analysis::is_up(node) || !analysis::leads(node) ||
         !analysis::is_cut_off(watch.view(), node))
       return false;
     add_safe_read(watch, get, node);
@@ -123,7 +121,7 @@ void find_lease(Watch& watch) {
     if (!analysis::is_cut_off(watch.view(), leader)) return true;
     Sighting& lease = watch.add(point);
     for (const NodeId id : memory.absent()) lease.rests_on(memory.absence_of(id));
-    await_unanswered_read(watch, lease.shows(memory.last_loss_from(leader.id)));
+    await_unanswered_read(watch, lease);
     return true;
   });
 }
@@ -133,15 +131,13 @@ void find_redirect(Watch& watch) {
   if (put == nullptr || put->request.operation != sim::Operation::kPut ||
       put->refusal != kv::ErrorKind::kNotLeader)
     return;
-  watch
-      .add({.kind = kRedirect,
-            .node = put->answered,
-            .key = put->request.key,
-            .write = shortened(words::value_label(put->request.key, put->request.value)),
-            .begins = call_of(*put),
-            .request = put->id},
-           Intention::kAside)
-      .shows_disk(put->answered);
+  watch.add({.kind = kRedirect,
+             .node = put->answered,
+             .key = put->request.key,
+             .write = shortened(words::value_label(put->request.key, put->request.value)),
+             .begins = call_of(*put),
+             .request = put->id},
+            Intention::kAside);
 }
 
 void find_retry(Watch& watch) {
@@ -155,13 +151,12 @@ void find_retry(Watch& watch) {
         !watch.is_first(kRetry, write->request))
       continue;
     const sim::RequestView& request = watch.request(write->request);
-    const CloseUp lost = memory.lost_answer(request.client);
     // Clients try again in most runs with a fault. But only an append would show a second effect.
-    const bool is_staged = (lost && lost->at.events > request.call_event) ||
+    const bool is_staged = memory.has_lost_answer(request.client, request.call_event) ||
                            request.request.operation == sim::Operation::kAppend;
     Sighting& retry = watch.add({.kind = kRetry, .winner = leader.id, .begins = call_of(request)},
                                 is_staged ? Intention::kStaged : Intention::kRoutine);
-    await_answer(watch, retry.is_about(write).shows_disk(leader.id));
+    await_answer(watch, retry.is_about(write));
     await_read_back(watch, retry);
   }
 }
@@ -175,14 +170,12 @@ void find_busy_clients(Watch& watch) {
         writes.push_back(write);
     }
     if (writes.size() < (watch.is_over() ? 2 : kEnough)) return;
-    watch
-        .add({.kind = kBusyClients,
-              .winner = writes.back()->leader,
-              .begins = writes.front()->appended,
-              .index = writes.back()->id.index,
-              .count = writes.size()},
-             Intention::kRoutine)
-        .shows(writes.front()->carried);
+    watch.add({.kind = kBusyClients,
+               .winner = writes.back()->leader,
+               .begins = writes.front()->appended,
+               .index = writes.back()->id.index,
+               .count = writes.size()},
+              Intention::kRoutine);
   });
 }
 

@@ -31,12 +31,11 @@ bool has_all_answers(const Watch& watch, NodeId candidate) {
   return watch.is_over() || std::none_of(view.messages.begin(), view.messages.end(), is_on_its_way);
 }
 
-// Adds a point about the election that has just been won, with the vote that has decided it.
+// Adds a point about the election that has just been won.
 Sighting& add_win(Watch& watch, Point point, Intention intention = Intention::kStaged) {
   point.winner = watch.fact().node;
   point.term = watch.fact().term;
-  return watch.add(std::move(point), intention)
-      .shows(watch.memory().ballot_for(watch.memory().arrival({watch.fact().node}, "vote-reply")));
+  return watch.add(std::move(point), intention);
 }
 
 void find_election(Watch& watch) {
@@ -54,16 +53,14 @@ void find_election(Watch& watch) {
 void find_handover(Watch& watch) {
   if (!watch.wins()) return;
   const sim::Fact& win = watch.fact();
-  const CloseUp order = watch.memory().candidacy_of(win.node).handover;
-  if (!order) return;
-  watch
-      .add({.kind = kHandover,
-            .node = win.node,
-            .winner = win.node,
-            .other = order->from.node,
-            .begins = order->at,
-            .term = win.term})
-      .shows(order);
+  const Candidacy candidacy = watch.memory().candidacy_of(win.node);
+  if (candidacy.handover == raft::kNoNode) return;
+  watch.add({.kind = kHandover,
+             .node = win.node,
+             .winner = win.node,
+             .other = candidacy.handover,
+             .begins = candidacy.since,
+             .term = win.term});
 }
 
 // Also finds the writes that the new leader keeps.
@@ -74,7 +71,7 @@ void find_new_leader(Watch& watch) {
   const Absence& absence = memory.absence_of(old);
   const Candidacy candidacy = memory.candidacy_of(winner);
   if (old == raft::kNoNode || old == winner || absence.led != memory.former.term ||
-      candidacy.handover ||
+      candidacy.handover != raft::kNoNode ||
       (candidacy.healthy_leader == old &&
        (!absence.lasts() || (absence.fault == PointFault::kCut && reaches_majority(watch, old)))))
     return;
@@ -110,8 +107,7 @@ void find_two_leaders(Watch& watch) {
              .fault = absence.fault,
              .begins = absence.since},
             analysis::is_up(old) ? Intention::kStaged : Intention::kRoutine)
-        .rests_on(absence)
-        .shows(watch.memory().last_loss_from(old.id));
+        .rests_on(absence);
   }
 }
 
@@ -121,7 +117,7 @@ void find_cut_link(Watch& watch) {
   const NodeId winner = watch.fact().node, old = watch.memory().former.node;
   const Candidacy candidacy = watch.memory().candidacy_of(winner);
   if (old == raft::kNoNode || old == winner || candidacy.healthy_leader != old ||
-      candidacy.handover || analysis::is_open(view, old, winner) ||
+      candidacy.handover != raft::kNoNode || analysis::is_open(view, old, winner) ||
       !analysis::is_up(watch.node(old)) || !reaches_majority(watch, old))
     return;
   for (const sim::NodeView& other : view.nodes) {
@@ -156,10 +152,7 @@ void find_split_vote(Watch& watch) {
       const Candidacy candidacy = watch.memory().candidacy_of(share.first);
       if (candidacy.commanded || candidacy.timer_was_set) intention = Intention::kStaged;
     }
-    Sighting& split =
-        watch.add(point, intention)
-            .shows(watch.memory().ballot_for(watch.memory().refusal(first, "vote-reply")));
-    if (split.point.deciding.empty()) split.shows(watch.memory().arrival({first}, "vote-reply"));
+    Sighting& split = watch.add(point, intention);
     await_election(watch, split);
     return true;
   });
@@ -183,8 +176,7 @@ void find_refused_candidate(Watch& watch) {
   if (!is_stopped_by_logs(watch.view(), watch.node(node)) ||
       !watch.is_first(kRefusedCandidate, watch.memory().last_command, node))
     return;
-  watch.follow([&watch, node, candidacy, voter = vote.node,
-                request = watch.memory().cause_of(vote)] {
+  watch.follow([&watch, node, candidacy, voter = vote.node] {
     const RunMemory& memory = watch.memory();
     if (analysis::leads(watch.node(node))) return true;
     if (!has_all_answers(watch, node)) return false;
@@ -201,7 +193,7 @@ void find_refused_candidate(Watch& watch) {
                                    .begins = candidacy.since,
                                    .term = candidacy.term},
                                   is_staged ? Intention::kStaged : Intention::kAside);
-    refused.is_about(missed).shows(request).rests_on(memory.absence_of(node));
+    refused.is_about(missed).rests_on(memory.absence_of(node));
     if (missed == nullptr) refused.point.fault = memory.absence_of(node).fault;
     // Without the leader's crash, the candidate would depose it, which is another point.
     const Absence& leaders = memory.absence_of(memory.leadership.node);
@@ -224,8 +216,8 @@ NodeId disruptor_in(const Watch& watch) {
     const Candidacy candidacy = watch.memory().candidacy_of(node.id);
     const bool was_away =
         watch.memory().absence_since(node.id, candidacy.first_try).fault != PointFault::kNone;
-    if (candidacy.term != fact.term || candidacy.handover || (candidacy.commanded && !was_away) ||
-        candidacy.healthy_leader != fact.node)
+    if (candidacy.term != fact.term || candidacy.handover != raft::kNoNode ||
+        (candidacy.commanded && !was_away) || candidacy.healthy_leader != fact.node)
       continue;
     if (found == raft::kNoNode || node.id == fact.core.peer) found = node.id;
   }
@@ -245,7 +237,7 @@ void find_disruption(Watch& watch) {
                                     .other = watch.fact().node,
                                     .begins = was_away ? absence.since : since,
                                     .term = watch.fact().term});
-  disruption.rests_on(absence).shows(memory.cause_of(watch.fact()));
+  disruption.rests_on(absence);
   // The node may have won before its term has reached the leader.
   if (memory.leadership.lasts) {
     watch.add_sequel(disruption, Sequel::Kind::kElected);
@@ -284,9 +276,7 @@ void find_pre_vote(Watch& watch) {
                                  .begins = begins,
                                  .term = candidacy.term},
                                 absence.led.value == 0 ? Intention::kStaged : Intention::kAside);
-    await_return(watch, peace.rests_on(absence).shows(
-                            memory.ballot_for(memory.refusal(node, "pre-vote-reply"))));
-    if (peace.point.deciding.empty()) peace.shows(memory.last_loss_from(node));
+    await_return(watch, peace.rests_on(absence));
     return true;
   });
 }
@@ -300,7 +290,6 @@ void find_check_quorum(Watch& watch) {
       {.kind = kCheckQuorum, .node = fact.node, .begins = watch.now(), .term = fact.term});
   for (const NodeId node : memory.absent()) resigned.rests_on(memory.absence_of(node));
   resigned.point.begins = resigned.since();
-  resigned.shows(memory.last_loss_from(fact.node));
 }
 
 // A write that was sent while nobody could be elected is committed in the end.
@@ -329,9 +318,6 @@ void find_hopeless_election(Watch& watch) {
     if (!watch.is_first(kNoMajority, memory.leadership.term.value)) return true;
     Sighting& outage = watch.add(
         {.kind = kNoMajority, .nodes = memory.absent(), .other = candidate, .begins = since});
-    outage.shows(memory.arrival({candidate}, "vote-reply"))
-        .shows(memory.arrival({candidate}, "pre-vote-reply"));
-    if (outage.point.deciding.empty()) outage.shows(memory.last_loss_from(candidate));
     for (const NodeId node : outage.point.nodes) outage.rests_on(memory.absence_of(node));
     await_election(watch, outage);
     await_delayed_write(watch, outage);

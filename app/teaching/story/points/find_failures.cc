@@ -17,24 +17,6 @@ Sighting& add_failure(Watch& watch, Point point, Intention intention = Intention
   return watch.add(std::move(point), intention);
 }
 
-// Adds the message that has set a failure off, and the disk of a node that has forgotten something.
-void show_origin(const Watch& watch, Sighting& failure, const std::vector<NodeId>& nodes) {
-  const RunMemory& memory = watch.memory();
-  CloseUp message = memory.cause_of(watch.fact());
-  if (message && message->type == "vote-reply") message = memory.ballot_for(message);
-  if (message) failure.point.begins = message->at;
-  const bool forgets = failure.point.property == Property::kVoteOnce ||
-                       failure.point.property == Property::kMonotonic;
-  for (const NodeId node : nodes) {
-    const CloseUp disk = memory.disk_of(node);
-    if (!disk || (!memory.lost_disks.contains(node) && !(forgets && node == watch.fact().node)))
-      continue;
-    if (disk->at.events < failure.point.begins.events) failure.point.begins = disk->at;
-    failure.shows(disk);
-  }
-  failure.shows(message);
-}
-
 class ViolationFinder {
  public:
   explicit ViolationFinder(Watch& watch)
@@ -72,7 +54,6 @@ class ViolationFinder {
                                    .report = violation.text},
                                   is_new ? Intention::kStaged : Intention::kAside);
     if (property == Property::kLiveness) return;
-    show_origin(watch_, found, violation.nodes);
     if (property == Property::kLeaderCompleteness &&
         analysis::lists(violation.nodes, watch_.view().leader)) {
       found.point.winner = watch_.view().leader;
@@ -99,7 +80,6 @@ class ViolationFinder {
                                            .property = Property::kLinearizability,
                                            .begins = call_of(request),
                                            .request = request.id});
-    if (request.answered != raft::kNoNode) wrong.shows_disk(request.answered);
     Point& point = wrong.point;
     // A local read may be wrong by itself. A mistake has then only changed the timing.
     if (sim::is_read(request.request.operation) && request.request.read == sim::ReadMode::kLocal) {
@@ -141,8 +121,6 @@ void find_halt(Watch& watch) {
                                        .reason = watch.node(fact.node).reason});
   halt.point.lost_disk = watch.memory().lost_disks.contains(fact.node);
   if (std::holds_alternative<sim::DiskFault>(fact.detail)) halt.point.fault = PointFault::kDisk;
-  show_origin(watch, halt, {fact.node});
-  if (halt.point.deciding.empty()) halt.shows_disk(fact.node);
 }
 
 }  // namespace story::points

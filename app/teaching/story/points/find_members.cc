@@ -42,28 +42,21 @@ class MemberFinder {
 
  private:
   void note_proposal(const sim::Fact& fact) {
+    // A leader proposes to leave a joint configuration while it applies it.
+    if (fact.role != raft::Role::kLeader || watch_.node(fact.node).config != members_) return;
     for (const raft::EntryPtr& entry : fact.entries) {
       if (entry == nullptr || entry->type == raft::EntryType::kNormal) continue;
-      if (fact.role == raft::Role::kLeader) {
-        // A leader proposes to leave a joint configuration while it applies it.
-        if (watch_.node(fact.node).config != members_) continue;
-        proposed_ = watch_.now();
-        index_ = entry->index;
-        carried_.reset();
-      } else if (!carried_ && entry->index == index_) {
-        carried_ = watch_.memory().cause_of(fact);
-      }
+      proposed_ = watch_.now();
+      index_ = entry->index;
     }
   }
 
   Sighting& add(PointKind kind, NodeId node) {
-    return watch_
-        .add({.kind = kind,
-              .node = node,
-              .winner = watch_.fact().node,
-              .begins = proposed_,
-              .index = index_})
-        .shows(carried_);
+    return watch_.add({.kind = kind,
+                       .node = node,
+                       .winner = watch_.fact().node,
+                       .begins = proposed_,
+                       .index = index_});
   }
 
   void add_single_change(NodeId node) {
@@ -99,16 +92,13 @@ class MemberFinder {
   // A picture shows the new member best once it has the log.
   void await_log(Sighting& joined) {
     joined.follows_a_write = watch_.memory().last_write_up_to(joined.point.index) != nullptr;
-    watch_.follow([&watch = watch_, &joined, append = CloseUp()]() mutable {
+    watch_.follow([&watch = watch_, &joined] {
       if (watch.fact().node != joined.point.node) return false;
-      if (watch.fact().kind == sim::FactKind::kAppend && !append)
-        append = watch.memory().cause_of(watch.fact());
       if (watch.node(joined.point.node).applied < joined.point.index) return false;
       const sim::NodeView* leader = watch.view().node(watch.view().leader);
       if (leader != nullptr && leader->config == watch.node(joined.point.node).config &&
           joined.point.sequels.empty())
         joined.point.seen = watch.now();
-      if (append) joined.point.deciding = {*append};
       watch.add_sequel(joined, Sequel::Kind::kReturned);
       return true;
     });
@@ -119,7 +109,6 @@ class MemberFinder {
   // Of the latest change that a leader has proposed.
   sim::Position proposed_;
   raft::Index index_;
-  CloseUp carried_;
   Sighting* joint_ = nullptr;  // null unless the configuration is joint
   std::map<NodeId, Sighting*> learners_;
 };

@@ -21,25 +21,25 @@ void follow_catch_up(Watch& watch, NodeId node, analysis::EntryId goal) {
   const Absence& absence = watch.memory().absence_of(node);
   const LoggedWrite* missed = watch.memory().first_missed_by(watch.view(), node);
   watch.follow(
-      [&watch, &absence, node, goal, missed, back = watch.now(), append = CloseUp()]() mutable {
+      [&watch, &absence, node, goal, missed, back = watch.now(), leader = NodeId()]() mutable {
         const RunMemory& memory = watch.memory();
         const sim::Fact& fact = watch.fact();
         if (memory.absence_of(node).lasts()) return true;
         if (fact.node != node) return false;
         if (fact.kind == sim::FactKind::kSnapshot) return true;
-        if (fact.kind == sim::FactKind::kAppend && !append) append = memory.cause_of(fact);
-        if (!append || !has_stored(watch.view(), node, goal)) return false;
+        if (fact.kind == sim::FactKind::kAppend && leader == raft::kNoNode)
+          leader = memory.sender();
+        if (leader == raft::kNoNode || !has_stored(watch.view(), node, goal)) return false;
         // Each new leader appends a no-op, so an old leader always lacks an entry.
         watch
             .add({.kind = kCatchUp,
                   .node = node,
                   .fault = absence.fault,
-                  .winner = append->from.node,
-                  .begins = back},
+                  .winner = leader,
+                  .begins = back,
+                  .index = missed != nullptr ? missed->id.index : goal.index},
                  absence.led.value != 0 ? Intention::kRoutine : Intention::kStaged)
             .is_about(missed)
-            .shows(memory.misfit_at(node))
-            .shows(append)
             .rests_on(absence);
         return true;
       });
@@ -63,21 +63,17 @@ void find_resent_append(Watch& watch) {
   const sim::Fact& fact = watch.fact();
   const RunMemory& memory = watch.memory();
   if (fact.kind != sim::FactKind::kAppend || !analysis::is_up(watch.node(fact.node))) return;
-  const CloseUp append = memory.cause_of(fact);
   for (const raft::EntryPtr& entry : fact.entries) {
     const LoggedWrite* write = memory.users_write_in({entry->index, entry->term});
-    if (!append || write == nullptr || !write->mislaid || write->mislaid->to.node != fact.node ||
-        write->mislaid->at.events >= append->at.events ||
+    if (memory.sender() == raft::kNoNode || write == nullptr || write->mislaid != fact.node ||
         memory.absence_since(fact.node, write->appended).fault != PointFault::kNone)
       continue;
     watch
         .add({.kind = kCatchUp,
               .node = fact.node,
-              .winner = append->from.node,
+              .winner = memory.sender(),
               .begins = write->appended})
-        .is_about(write)
-        .shows(write->mislaid)
-        .shows(append);
+        .is_about(write);
   }
 }
 
@@ -94,15 +90,15 @@ std::string first_write_in_tail(const Watch& watch, const raft::Event& cut) {
 void add_walk_back(Watch& watch, const WalkBack& walk, const sim::Fact& last_cut) {
   constexpr std::size_t kLongWalk = 3;  // a draft shows so many steps of it
   const sim::Fact& append = watch.fact();
-  const CloseUp fit = watch.memory().cause_of(append);
-  if (!fit || !walk.first_misfit) return;
+  const NodeId leader = watch.memory().sender();
+  if (leader == raft::kNoNode) return;
   const bool is_staged =
-      walk.refusals.size() >= kLongWalk || !watch.node(fit->from.node).options.fast_backtracking;
+      walk.refusals.size() >= kLongWalk || !watch.node(leader).options.fast_backtracking;
   Sighting& found = watch.add({.kind = kWalkBack,
                                .node = append.node,
                                .drops_tail = last_cut.event == append.event,
-                               .winner = fit->from.node,
-                               .begins = walk.first_misfit->at,
+                               .winner = leader,
+                               .begins = walk.refusals.front(),
                                .turns = walk.refusals,
                                .term = walk.term,
                                .index = raft::previous_index(append.core.index),
@@ -110,7 +106,7 @@ void add_walk_back(Watch& watch, const WalkBack& walk, const sim::Fact& last_cut
                               is_staged ? Intention::kStaged : Intention::kAside);
   if (found.point.drops_tail) found.point.write = first_write_in_tail(watch, last_cut.core);
   found.point.turns.resize(std::min(kLongWalk, walk.refusals.size()));
-  found.rests_on(watch.memory().absence_of(append.node)).shows(walk.first_misfit).shows(fit);
+  found.rests_on(watch.memory().absence_of(append.node));
 }
 
 // One refusal is part of any catch-up, so a walk takes at least two.
@@ -133,18 +129,21 @@ void find_restart(Watch& watch) {
   if (fact.kind != sim::FactKind::kRestart || fact.term.value == 0 ||
       memory.lost_disks.contains(fact.node))
     return;
-  const CloseUp disk = memory.disk_of(fact.node);
   const sim::NodeView& node = watch.node(fact.node);
-  if (!disk || disk->at == watch.now() || !analysis::is_up(node) || node.damage) return;
+  const auto crash = std::ranges::find_last_if(watch.session().milestones(), [&](const auto& one) {
+    return one.kind == session::MilestoneKind::kCrash && one.node == node.id;
+  });
+  if (crash.empty() || crash.front().at == watch.now() || !analysis::is_up(node) || node.damage)
+    return;
   const LoggedWrite* write = memory.last_write_up_to(node.last);
   Sighting& restart = watch.add({.kind = kRestart,
                                  .node = node.id,
                                  .fault = PointFault::kCrash,
-                                 .begins = disk->at,
+                                 .begins = crash.front().at,
                                  .term = fact.term},
                                 Intention::kRoutine);
   if (write != nullptr && has_stored(watch.view(), node.id, write->id)) restart.is_about(write);
-  await_return(watch, restart.rests_on(memory.absence_of(node.id)).shows(disk));
+  await_return(watch, restart.rests_on(memory.absence_of(node.id)));
 }
 
 std::size_t nodes_down(const Watch& watch) {
@@ -170,8 +169,7 @@ void find_blackout(Watch& watch) {
                                   .winner = winner,
                                   .begins = dark.since(),
                                   .term = watch.fact().term});
-      kept.is_about(write).shows(DecidingMoment{
-          .shows = DecidingMoment::Shows::kDisk, .at = dark.point.begins, .node = winner});
+      kept.is_about(write);
       await_read_back(watch, kept);
       // The power returns to all nodes, although a majority would be enough.
       if (std::none_of(dark.faults.begin(), dark.faults.end(),
@@ -189,7 +187,7 @@ void find_compaction(Watch& watch) {
 
   Sighting& compaction = watch.add(
       {.kind = kCompaction, .winner = leader, .begins = watch.now(), .index = note->entry});
-  compaction.is_about(watch.memory().last_write_up_to(note->entry)).shows_disk(leader);
+  compaction.is_about(watch.memory().last_write_up_to(note->entry));
   if (!compaction.point.write.empty()) await_read_back(watch, compaction);
 }
 
@@ -199,24 +197,21 @@ void find_snapshot(Watch& watch) {
       !watch.is_first(kSnapshot, sending->entry.value, sending->peer))
     return;
   const LoggedWrite* missed = watch.memory().first_missed_by(watch.view(), sending->peer);
-  watch.follow([&watch, missed, node = sending->peer, index = sending->entry, sent = watch.now()] {
+  watch.follow([&watch, missed, leader = watch.fact().node, node = sending->peer,
+                index = sending->entry, sent = watch.now()] {
     const kv::Note* placed = server_note(watch, kv::NoteKind::kPlacedSnapshot);
     if (placed == nullptr || watch.fact().node != node) return false;
     if (placed->entry != index) return placed->entry > index;
     const RunMemory& memory = watch.memory();
-    const CloseUp chunk = memory.arrival({node}, "snapshot-chunk");
     const Absence& absence =
         missed == nullptr ? memory.absence_of(node) : memory.absence_since(node, missed->appended);
-    Sighting& snapshot = watch.add({.kind = kSnapshot,
-                                    .node = node,
-                                    .winner = chunk ? chunk->from.node : memory.leadership.node,
-                                    .begins = sent,
-                                    .index = index});
+    Sighting& snapshot = watch.add(
+        {.kind = kSnapshot, .node = node, .winner = leader, .begins = sent, .index = index});
     if (missed != nullptr && missed->id.index <= index) {
       snapshot.is_about(missed);
       snapshot.point.begins = missed->appended;
     }
-    snapshot.rests_on(absence).shows(chunk);
+    snapshot.rests_on(absence);
     return true;
   });
 }

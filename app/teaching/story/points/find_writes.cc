@@ -16,8 +16,7 @@ Sighting& add_commit(Watch& watch, const LoggedWrite& write, Point point, Intent
   point.winner = watch.fact().node;
   point.term = watch.fact().term;
   point.begins = call_of(watch.request(write.request));
-  Sighting& commit = watch.add(std::move(point), intention).is_about(&write);
-  return commit.shows(watch.memory().arrival({watch.fact().node}, "append-reply"));
+  return watch.add(std::move(point), intention).is_about(&write);
 }
 
 void find_failed_minority(Watch& watch, const LoggedWrite& write) {
@@ -50,8 +49,7 @@ void find_commits(Watch& watch) {
       await_answer(watch, add_commit(watch, *write, {.kind = kReplication},
                                      watch.memory().last_write_up_to(write->id.index) == write
                                          ? Intention::kRoutine
-                                         : Intention::kAside)
-                              .shows(write->carried));
+                                         : Intention::kAside));
       find_failed_minority(watch, *write);
     } else {
       const Absence& absence = watch.memory().absence_since(write->leader, write->appended);
@@ -98,8 +96,7 @@ void find_waiting_write(Watch& watch, const LoggedWrite& write) {
                                    .nodes = memory.absent(),
                                    .begins = call_of(watch.request(write.request)),
                                    .term = leader.term});
-    waiting.is_about(&write).shows(write.confirmed ? write.confirmed : write.dropped);
-    if (waiting.point.deciding.empty()) waiting.shows_disk(leader.id);
+    waiting.is_about(&write);
     for (const NodeId id : waiting.point.nodes) waiting.rests_on(memory.absence_of(id));
     await_commit(watch, waiting);
     return true;
@@ -144,7 +141,7 @@ class LossFinder {
     if (analysis::lists(holders_, fact.node) && !analysis::lists(now.all, fact.node) &&
         analysis::is_up(*view.node(fact.node))) {
       if (replaced_++ == 0 || (write_ != nullptr && fact.node == write_->leader))
-        replacement_ = watch_.memory().cause_of(fact);
+        replacer_ = watch_.memory().sender();
     }
     holders_ = now.all;
   }
@@ -170,7 +167,7 @@ class LossFinder {
 
     lost_->point.nodes = absence.island;
     lost_->point.begins = call_of(watch_.request(write_->request));
-    lost_->is_about(write_).shows(memory.disk_of(write_->leader)).rests_on(absence);
+    lost_->is_about(write_).rests_on(absence);
     // After a later write to the key, a read says nothing about this one.
     const LoggedWrite* last = memory.last_write_of(write_->key);
     if (last == nullptr || last->appended.events < write_->appended.events)
@@ -179,10 +176,10 @@ class LossFinder {
 
   void add_replacement() {
     if (lost_ == nullptr) add_loss();
-    Point& point = lost_->shows(replacement_).point;
+    Point& point = lost_->point;
     point.seen = watch_.now();
     point.count = replaced_;
-    if (replacement_) point.winner = replacement_->from.node;
+    if (replacer_ != raft::kNoNode) point.winner = replacer_;
     watch_.add_sequel(*lost_, Sequel::Kind::kReturned);
   }
 
@@ -192,7 +189,7 @@ class LossFinder {
   analysis::Nodes holders_;
   std::optional<sim::Position> on_majority_;  // when a majority had first stored it
   std::uint64_t replaced_ = 0;
-  CloseUp replacement_;
+  NodeId replacer_;
   Sighting* lost_ = nullptr;
 };
 
@@ -200,18 +197,15 @@ void find_log_repair(Watch& watch) {
   const sim::Fact& fact = watch.fact();
   if (fact.kind != sim::FactKind::kTruncate || !analysis::is_up(watch.node(fact.node))) return;
   const RunMemory& memory = watch.memory();
-  const CloseUp append = memory.cause_of(fact);
-  if (!append || fact.core.term == fact.core.other_term) return;
-  const NodeId leader = append->from.node;
+  const NodeId leader = memory.sender();
+  if (leader == raft::kNoNode || fact.core.term == fact.core.other_term) return;
   Sighting& repair = watch.add({.kind = kLogRepair,
                                 .node = fact.node,
                                 .winner = leader,
                                 .begins = memory.candidacy_of(leader).since,
                                 .term = fact.core.term,
                                 .index = fact.core.index});
-  repair.shows(memory.misfit_at(fact.node))
-      .shows(append)
-      .rests_on(memory.absence_since(fact.node, repair.point.begins));
+  repair.rests_on(memory.absence_since(fact.node, repair.point.begins));
   const LoggedWrite* write = memory.users_write_in({fact.core.index, fact.core.term});
   repair.is_about(write);
   if (write != nullptr)

@@ -5,6 +5,7 @@
 
 #include "app/checking/experiment/replay.h"
 #include "app/teaching/story/points/order.h"
+#include "app/teaching/story/points/own_point.h"
 #include "app/teaching/story/points/watch.h"
 
 namespace story {
@@ -20,7 +21,13 @@ class PointOutcome : public experiment::Outcome {
   PointOutcome(std::vector<Point> wanted, Likeness likeness, std::vector<Point>* found)
       : wanted_(std::move(wanted)), likeness_(likeness), found_(found) {}
 
+  bool reads_decisions() const override {
+    return std::ranges::contains(wanted_, PointKind::kOwn, &Point::kind);
+  }
   void begin(const Replay&) override {
+    own_.reset();
+    const auto own = std::ranges::find(wanted_, PointKind::kOwn, &Point::kind);
+    if (own != wanted_.end()) own_.emplace(*own, likeness_);
     watch_ = std::make_unique<points::Watch>();
     met_.assign(wanted_.size(), nullptr);
   }
@@ -37,7 +44,10 @@ class PointOutcome : public experiment::Outcome {
   const points::Watch& watch() const { return *watch_; }
 
  private:
-  bool has_wanted(const Replay& replay) {
+  bool has_wanted(Replay& replay) {
+    for (std::size_t i = 0; own_ && i < wanted_.size(); ++i) {
+      if (wanted_[i].kind == PointKind::kOwn) met_[i] = own_->look(replay);
+    }
     for (const Point* news : watch_->news()) {
       for (std::size_t i = 0; i < wanted_.size(); ++i) {
         // The original run may have the same point earlier, by a slip.
@@ -70,6 +80,7 @@ class PointOutcome : public experiment::Outcome {
   Likeness likeness_ = Likeness::kSameNodes;
   std::vector<Point>* found_ = nullptr;
   std::vector<const Point*> met_;  // for each wanted point; null until this replay has it
+  std::optional<OwnWatch> own_;
   std::unique_ptr<points::Watch> watch_ = std::make_unique<points::Watch>();
 };
 
@@ -106,18 +117,6 @@ std::uint64_t PointScan::permille() const {
 }
 
 FoundPoints PointScan::points() const { return points::in_order(state_->outcome.watch()); }
-
-std::optional<Point> PointScan::again(const Point& wanted) const {
-  for (const Likeness likeness : {Likeness::kSameNodes, Likeness::kAnyWinner}) {
-    std::optional<Point> found;
-    for (const points::Sighting& one : state_->outcome.watch().sightings()) {
-      if (is_same_point(wanted, one.point, likeness) && (!found || one.point.seen == wanted.seen))
-        found = one.point;
-    }
-    if (found) return found;
-  }
-  return std::nullopt;
-}
 
 Result<FoundPoints> find_points(const session::Recording& recording, const sim::Position& end) {
   PointScan scan(recording, end);

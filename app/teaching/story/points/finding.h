@@ -5,7 +5,6 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
-#include <optional>
 #include <vector>
 
 #include "app/checking/experiment/outcome.h"
@@ -20,9 +19,6 @@ struct FoundPoints {
   // So many of them get a card at once: one to three, unless there is no point.
   std::size_t in_front = 0;
   std::size_t preselected = 0;  // among those: a violation, or else the last that is not minor
-  // The points whose close-ups are in a draft of the whole run. Stored lectures name the steps of
-  // such a draft by number, so this list must stay the same, whatever else is offered.
-  std::vector<Point> with_close_ups{};
 };
 
 // Plays the recording's active branch up to `end` once, in slices. It keeps its own copy.
@@ -39,9 +35,6 @@ class PointScan {
   std::uint64_t permille() const;
   // Returns the points of what has been played so far.
   FoundPoints points() const;
-  // Returns a point of another replay as this run has it, even if it is not offered here. Another
-  // node may be the winner. Nullopt if what has been played so far lacks it.
-  std::optional<Point> again(const Point& wanted) const;
 
  private:
   struct State;

@@ -135,12 +135,10 @@ bool is_likelier(const Contender& a, const Contender& b) {
 }
 
 // Returns the likeliest first. Of two equal ones that is the later, as a first try often fails.
-std::vector<Contender> contenders_of(const Watch& watch,
-                                     std::initializer_list<PointKind> without = {}) {
+std::vector<Contender> contenders_of(const Watch& watch) {
   constexpr std::size_t kMostCompared = 16;  // of each kind
   std::vector<Contender> all;
   for (auto one = watch.sightings().rbegin(); one != watch.sightings().rend(); ++one) {
-    if (is_among(one->point.kind, without)) continue;
     // Each run elects a leader. Without any command, there is nothing to choose or to leave out.
     if (one->point.kind != kElection || watch.memory().last_command != 0)
       all.push_back({&*one, intention_in_hindsight(*one)});
@@ -207,20 +205,11 @@ FoundPoints with_main_points_first(const std::vector<Contender>& offered) {
   return found;
 }
 
-// Leaves out the kinds that Story has learnt since lectures could first name a draft's steps.
-std::vector<Point> points_with_close_ups(const Watch& watch) {
-  FoundPoints found =
-      with_main_points_first(each_once(contenders_of(watch, {kCutLink, kWalkBack, kLease})));
-  found.all.resize(found.in_front);
-  return std::move(found.all);
-}
-
 }  // namespace
 
 FoundPoints in_order(const Watch& watch) {
   const std::vector<Contender> offered = each_once(contenders_of(watch));
   FoundPoints found = with_main_points_first(offered);
-  found.with_close_ups = points_with_close_ups(watch);
   // A repair begins with the leader's election, but the class sees nothing of it until much later.
   const auto moment = [](const Point& one) {
     return one.kind == kLogRepair ? one.seen.events : one.begins.events;

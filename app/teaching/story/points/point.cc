@@ -54,8 +54,9 @@ std::string_view point_kind_name(PointKind kind) {
                                                 "removed-member",
                                                 "joint-change",
                                                 "halt",
-                                                "violation"};
-  static_assert(std::size(kNames) == static_cast<std::size_t>(PointKind::kViolation) + 1);
+                                                "violation",
+                                                "own"};
+  static_assert(std::size(kNames) == static_cast<std::size_t>(PointKind::kOwn) + 1);
   return kNames[static_cast<std::size_t>(kind)];
 }
 

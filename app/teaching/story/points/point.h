@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -62,23 +63,13 @@ enum class PointKind : std::uint8_t {
   // Failures.
   kHalt,       // `node` halts for a `reason`
   kViolation,  // `nodes` violate `property`
+  kOwn,        // the answer to the teacher's own question; see own_point.h
 };
 // Returns the name in JSON, such as "stale-read".
 std::string_view point_kind_name(PointKind kind);
 
 // What keeps a node from taking part.
 enum class PointFault : std::uint8_t { kNone, kCrash, kPause, kCut, kDisk, kHalt };
-
-// A moment that decides a point, and the close-up that shows it.
-struct DecidingMoment {
-  enum class Shows : std::uint8_t { kMessage, kDisk };
-  Shows shows = Shows::kMessage;
-  sim::Position at{};         // just after the message is sent, or when the disk is shown
-  std::uint64_t message = 0;  // between two nodes. Its arrival decides
-  std::string_view type{};    // as in scenarios: "vote-reply"
-  sim::Endpoint from{}, to{};
-  raft::NodeId node{};  // whose disk it is
-};
 
 // Something that follows a point, and that proves or resolves it. If the teacher has played it, a
 // short run must have it, too.
@@ -98,6 +89,8 @@ struct Sequel {
   // kCommitted: the write. kReadBack: the answer, such as "x=1", or empty if the key has no value.
   std::string value{};
 };
+
+struct OwnPoint;
 
 // A field that the kind does not need is empty. Writes and answers are named as the logs show them.
 struct Point {
@@ -126,7 +119,6 @@ struct Point {
   sim::Position seen{};                // a picture of this moment shows it
   sim::Position ends{};                // its last sequel, or the moment from which it is certain
   std::vector<sim::Position> turns{};  // moments before `seen` at which a draft stops
-  std::vector<DecidingMoment> deciding{};  // at most two, oldest first
   raft::Term term{};
   raft::Index index{};        // the entry that it is about
   std::uint64_t request = 0;  // the read that it is about, or else the write; 0: none
@@ -140,6 +132,7 @@ struct Point {
   bool local_read = false;  // kStaleRead: the client has asked for a local read
   // True if it is only a stage of another point, a repetition, or routine beside the others.
   bool minor = false;
+  std::shared_ptr<const OwnPoint> own{};  // only for kOwn
 
   bool is_violation() const { return property.has_value(); }
   bool has(Sequel::Kind sequel) const;

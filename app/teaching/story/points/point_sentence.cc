@@ -1,6 +1,7 @@
 #include "app/teaching/story/points/point_sentence.h"
 
 #include "app/teaching/lesson/outline/shortened.h"
+#include "app/teaching/story/points/own_point.h"
 #include "app/teaching/story/telling/wording.h"
 
 namespace story {
@@ -185,6 +186,8 @@ Phrase sentence_of(const Point& point) {
       return member_sentence(point);
     case kHalt:
       return phrase("{1} halts: {2}.", point.node, Phrase::of_key(point.reason));
+    case kOwn:
+      return point.own->sentence;
     case kViolation:
       break;
   }

@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "app/support/words/tr.h"
+#include "app/teaching/story/points/own_point.h"
 #include "app/teaching/story/points/point_sentence.h"
 
 namespace story {
@@ -344,6 +345,16 @@ void name_cause_of_failure(const Point& point, PointWords& said) {
 
 PointWords words_of(const Point& point) {
   using enum PointKind;
+  if (point.kind == kOwn) {
+    const Phrase& question = point.own->title;
+    return {.title = question,
+            .sentence = sentence_of(point),
+            .name = phrase("answer"),
+            .topic = phrase("a question about this run"),
+            .question = phrase("What happens in this run?"),
+            .because = point.own->principle,
+            .deck_title = question};
+  }
   PointWords said = usual_words(point.kind);
   said.sentence = sentence_of(point);
   if (point.kind == kNewLeader || point.kind == kKeptWrite || point.kind == kTwoLeaders)

@@ -14,7 +14,7 @@ struct PointWords {
   words::Phrase name{};      // for the tape: "stale read". It is singular, and fits after "The"
   // For the first slide. They do not say how the run ends.
   words::Phrase topic{}, question{};
-  // For the last slide: a rule of Raft as a headline, and its reason.
+  // For the slide that shows the point: a rule of Raft as a headline, and its reason.
   words::Phrase moral{}, because{};
   words::Phrase deck_title{};  // "Raft:" and the topic
 };

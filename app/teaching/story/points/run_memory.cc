@@ -42,14 +42,6 @@ bool takes_effect(const kv::Command& write, std::optional<std::string>& value) {
   return true;
 }
 
-void note_lost_append(const sim::Fact& drop, const CloseUp& sent, LoggedWrite& write) {
-  const auto* loss = std::get_if<sim::Loss>(&drop.detail);
-  if (!write.dropped) write.dropped = sent;
-  if (!write.mislaid && loss != nullptr &&
-      (*loss == sim::Loss::kByHand || *loss == sim::Loss::kOnTheWay))
-    write.mislaid = sent;
-}
-
 std::uint64_t request_that_sent(const sim::ClusterView& view, const kv::Command& write) {
   for (const std::uint64_t id : view.last_requests) {
     if (id == 0) continue;
@@ -102,21 +94,17 @@ void RunMemory::note_fact(const sim::Fact& fact, session::Session& session) {
   using enum sim::FactKind;
   appended.clear();
   committed.clear();
-  if (fact.kind == kSend || fact.kind == kReceive || fact.kind == kDrop) note_message(fact);
+  if (fact.kind == kDrop) note_loss(fact);
+  if (fact.kind == kReceive) arrival_ = {fact.event, fact.from, fact.node, fact.message_type};
+  sender_ =
+      arrival_.event == fact.event && arrival_.to == fact.node ? arrival_.from.node : NodeId{};
   deposed = false;
   for (Leadership* one : {&leadership, &former}) {
     if (fact.node == one->node && (fact.kind == kRole || fact.kind == kCrash || fact.kind == kHalt))
       deposed = std::exchange(one->lasts, false) || deposed;
   }
-  if (fact.kind == kCrash)
-    disks_[fact.node] = DecidingMoment{
-        .shows = DecidingMoment::Shows::kDisk, .at = {fact.at, fact.event}, .node = fact.node};
-  if (fact.has_core && fact.core.kind == raft::EventKind::kAppendRefused)
-    misfits_[fact.node] = cause_of(fact);
-  if (fact.has_core && fact.core.kind == raft::EventKind::kReadConfirmed) {
-    confirmations_[fact.node] = cause_of(fact);
+  if (fact.has_core && fact.core.kind == raft::EventKind::kReadConfirmed)
     lease_reads_[fact.node] = fact.core.on_lease ? fact.event : 0;
-  }
   if (fact.has_core && fact.core.kind == raft::EventKind::kProgressLowered &&
       fact.core.reason == raft::Reason::kNone)
     note_refusal(fact);
@@ -125,42 +113,22 @@ void RunMemory::note_fact(const sim::Fact& fact, session::Session& session) {
   if (fact.kind == kCommit && fact.core.index > commit_) note_commit(fact, session.view());
 }
 
-void RunMemory::note_message(const sim::Fact& fact) {
-  if (fact.kind == sim::FactKind::kSend) {
-    in_flight_[fact.message] = DecidingMoment{.at = {fact.at, fact.event},
-                                              .message = fact.message,
-                                              .type = fact.message_type,
-                                              .from = fact.from,
-                                              .to = fact.to};
+void RunMemory::note_loss(const sim::Fact& fact) {
+  if (fact.to.client != 0) lost_answers_[fact.to.client] = fact.event;
+  const auto* loss = std::get_if<sim::Loss>(&fact.detail);
+  if (fact.content == nullptr || fact.content->entries.empty() || loss == nullptr ||
+      (*loss != sim::Loss::kByHand && *loss != sim::Loss::kOnTheWay))
     return;
-  }
-  const CloseUp sent = remembered(in_flight_, fact.message);
-  in_flight_.erase(fact.message);
-  if (fact.kind == sim::FactKind::kDrop) {
-    if (fact.content != nullptr && !fact.content->entries.empty()) {
-      const raft::Entry& last = *fact.content->entries.back();
-      const auto write = writes_.find({last.index, last.term});
-      if (write != writes_.end()) note_lost_append(fact, sent, write->second);
-    }
-    (fact.to.client != 0 ? lost_answers_[fact.to.client] : losses_[fact.from.node]) = sent;
-    return;
-  }
-  if (fact.message_type == "vote" || fact.message_type == "pre-vote")
-    ballots_[{fact.from.node, fact.to.node}] = sent;
-  if (fact.message_type == "append-reply" && fact.content != nullptr && !fact.content->reject) {
-    const auto write = writes_.find({fact.content->index, fact.content->term});
-    if (write != writes_.end() && !write->second.confirmed) write->second.confirmed = sent;
-  }
-  last_arrival_ = sent;
-  last_arrival_event_ = fact.event;
-  arrivals_[{fact.to, fact.message_type, fact.content != nullptr && fact.content->reject}] = sent;
+  const raft::Entry& last = *fact.content->entries.back();
+  const auto write = writes_.find({last.index, last.term});
+  if (write != writes_.end() && write->second.mislaid == raft::kNoNode)
+    write->second.mislaid = fact.to.node;
 }
 
 void RunMemory::note_refusal(const sim::Fact& fact) {
   WalkBack& walk = walks_[fact.core.peer];
   // Each step goes further back.
-  if (walk.term != fact.term || fact.core.index >= walk.refused)
-    walk = {.term = fact.term, .first_misfit = misfit_at(fact.core.peer)};
+  if (walk.term != fact.term || fact.core.index >= walk.refused) walk = {.term = fact.term};
   walk.refusals.push_back({fact.at, fact.event});
   walk.refused = fact.core.index;
   walk.next = fact.core.other_index;
@@ -184,15 +152,16 @@ void RunMemory::note_role(const sim::Fact& fact, const sim::ClusterView& view) {
     return;
   }
   Candidacy& candidacy = candidacies_[fact.node];
-  const CloseUp cause = cause_of(fact);
+  const std::string_view cause = sender_ != raft::kNoNode ? arrival_.type : "";
   // A pre-vote that succeeds belongs to the same candidacy.
-  if (!cause || cause->type != "pre-vote-reply") {
+  if (cause != "pre-vote-reply") {
     candidacy = {
         .since = view.position,
         .first_try = campaigning_.insert(fact.node).second ? view.position : candidacy.first_try,
         .timer_was_set = timers_set_.erase(fact.node) > 0};
-    if (cause && cause->type == "timeout-now") candidacy.handover = cause;
-    candidacy.commanded = !candidacy.handover && fact.core.reason == raft::Reason::kAskedToCampaign;
+    if (cause == "timeout-now") candidacy.handover = sender_;
+    candidacy.commanded =
+        cause != "timeout-now" && fact.core.reason == raft::Reason::kAskedToCampaign;
     if (leadership.lasts && analysis::reach_of(view, *view.node(leadership.node)).is_majority())
       candidacy.healthy_leader = leadership.node;
   }
@@ -200,14 +169,10 @@ void RunMemory::note_role(const sim::Fact& fact, const sim::ClusterView& view) {
 }
 
 void RunMemory::note_append(const sim::Fact& fact, session::Session& session) {
+  if (fact.role != raft::Role::kLeader) return;
   for (const raft::EntryPtr& entry : fact.entries) {
     if (entry == nullptr || entry->type != raft::EntryType::kNormal || entry->data.empty())
       continue;
-    if (fact.role != raft::Role::kLeader) {
-      const auto known = writes_.find({entry->index, entry->term});
-      if (known != writes_.end() && !known->second.carried) known->second.carried = cause_of(fact);
-      continue;
-    }
     const Result<kv::Command> command = kv::decode(entry->data);
     if (!command || kv::is_read(command->op) || command->op == kv::Op::kCompact) continue;
     LoggedWrite& write = writes_[{entry->index, entry->term}];
@@ -263,35 +228,9 @@ std::vector<NodeId> RunMemory::absent() const {
 
 Candidacy RunMemory::candidacy_of(NodeId node) const { return remembered(candidacies_, node); }
 
-CloseUp RunMemory::cause_of(const sim::Fact& fact) const {
-  const bool fits = last_arrival_ && last_arrival_event_ == fact.event &&
-                    last_arrival_->to.node == fact.node && last_arrival_->from.client == 0;
-  return fits ? last_arrival_ : std::nullopt;
+bool RunMemory::has_lost_answer(std::uint64_t client, std::uint64_t after) const {
+  return remembered(lost_answers_, client) > after;
 }
-
-CloseUp RunMemory::arrival(sim::Endpoint to, std::string_view type) const {
-  return remembered(arrivals_, {to, type, false});
-}
-
-CloseUp RunMemory::refusal(NodeId to, std::string_view type) const {
-  return remembered(arrivals_, {sim::Endpoint{to}, type, true});
-}
-
-CloseUp RunMemory::lost_answer(std::uint64_t client) const {
-  return remembered(lost_answers_, client);
-}
-
-CloseUp RunMemory::disk_of(NodeId node) const { return remembered(disks_, node); }
-
-CloseUp RunMemory::ballot_for(const CloseUp& reply) const {
-  return reply ? remembered(ballots_, {reply->to.node, reply->from.node}) : std::nullopt;
-}
-
-CloseUp RunMemory::last_loss_from(NodeId node) const { return remembered(losses_, node); }
-
-CloseUp RunMemory::confirmation_at(NodeId node) const { return remembered(confirmations_, node); }
-
-CloseUp RunMemory::misfit_at(NodeId node) const { return remembered(misfits_, node); }
 
 const WalkBack* RunMemory::walk_back_for(NodeId node) const {
   const auto found = walks_.find(node);

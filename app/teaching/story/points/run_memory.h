@@ -1,5 +1,5 @@
-// What the finders of points remember of a run: its faults, elections, writes and messages. The
-// analysis answers their questions about the present.
+// What the finders of points remember of a run: its faults, elections and writes. They also watch
+// the replays of a search, which keep no record of decisions.
 #pragma once
 
 #include <cstdint>
@@ -9,7 +9,6 @@
 #include <set>
 #include <string>
 #include <string_view>
-#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -20,8 +19,6 @@
 namespace story::points {
 
 using raft::NodeId;
-// Nullopt if the run has no such moment.
-using CloseUp = std::optional<DecidingMoment>;
 
 // A time in which a node takes no part. One fault may follow another in it.
 struct Absence {
@@ -40,7 +37,7 @@ struct Candidacy {
   raft::Term term{};
   bool commanded = false;
   bool timer_was_set = false;
-  CloseUp handover{};       // the message that has told the node to take over
+  NodeId handover{};        // the leader that has told the node to take over
   NodeId healthy_leader{};  // it was leading, and reached a majority
 };
 
@@ -55,7 +52,6 @@ struct WalkBack {
   raft::Term term{};
   std::vector<sim::Position> refusals{};  // when each has reached the leader
   raft::Index refused{}, next{};  // the follower lacks `refused`, so the leader sends from `next`
-  CloseUp first_misfit{};
 };
 
 // An entry with a write. A client that tries again puts its write into another entry.
@@ -68,10 +64,7 @@ struct LoggedWrite {
   NodeId leader{};
   sim::Position appended{};
   std::optional<sim::Position> committed{};
-  CloseUp carried{};    // the first append that a follower took
-  CloseUp confirmed{};  // the first reply that told the leader of a copy
-  CloseUp dropped{};    // the first append that was lost
-  CloseUp mislaid{};    // the first append that was lost on an open link
+  NodeId mislaid{};  // the receiver of its first append that was lost on an open link
 };
 using LoggedWrites = std::vector<const LoggedWrite*>;
 
@@ -90,27 +83,14 @@ class RunMemory {
   std::vector<NodeId> absent() const;
   Candidacy candidacy_of(NodeId node) const;
 
-  // Returns the message that the fact's node has just received.
-  CloseUp cause_of(const sim::Fact& fact) const;
-  // Return the last message of this type that has arrived there, and that agrees or refuses.
-  CloseUp arrival(sim::Endpoint to, std::string_view type) const;
-  CloseUp refusal(NodeId to, std::string_view type) const;
-  // Returns the request for a vote or a pre-vote to which this is the reply.
-  CloseUp ballot_for(const CloseUp& reply) const;
-  // Returns the reply with which a majority has last confirmed a read at this leader.
-  CloseUp confirmation_at(NodeId node) const;
-  // Returns the last append that did not fit the node's log.
-  CloseUp misfit_at(NodeId node) const;
+  // Returns the node whose message the current fact's node has just received, if any.
+  NodeId sender() const { return sender_; }
   // Returns the latest search for a match in the node's log, or null.
   const WalkBack* walk_back_for(NodeId node) const;
   // True if the node's lease has confirmed its last read, and that was after the event.
   bool has_used_lease(NodeId node, std::uint64_t after) const;
-  // Returns the last message from this node to another that was lost.
-  CloseUp last_loss_from(NodeId node) const;
-  // Returns the answer to this client that was lost last.
-  CloseUp lost_answer(std::uint64_t client) const;
-  // Returns the node's disk after its last crash.
-  CloseUp disk_of(NodeId node) const;
+  // True if an answer to this client was lost after the event.
+  bool has_lost_answer(std::uint64_t client, std::uint64_t after) const;
 
   // Returns null unless the entry has a user's write.
   const LoggedWrite* users_write_in(analysis::EntryId entry) const;
@@ -131,7 +111,7 @@ class RunMemory {
   std::set<NodeId> lost_disks;
 
  private:
-  void note_message(const sim::Fact& fact);
+  void note_loss(const sim::Fact& fact);
   void note_refusal(const sim::Fact& fact);
   void note_role(const sim::Fact& fact, const sim::ClusterView& view);
   void note_append(const sim::Fact& fact, session::Session& session);
@@ -141,12 +121,14 @@ class RunMemory {
   std::map<NodeId, std::deque<Absence>> absences_;
   std::map<NodeId, Candidacy> candidacies_;
   std::set<NodeId> timers_set_, campaigning_;
-  std::map<std::uint64_t, CloseUp> in_flight_, lost_answers_;  // by message, and by client
-  std::map<std::tuple<sim::Endpoint, std::string_view, bool>, CloseUp> arrivals_;
-  std::map<std::pair<NodeId, NodeId>, CloseUp> ballots_;  // by candidate and voter
-  CloseUp last_arrival_;
-  std::uint64_t last_arrival_event_ = 0;
-  std::map<NodeId, CloseUp> disks_, misfits_, confirmations_, losses_;
+  std::map<std::uint64_t, std::uint64_t> lost_answers_;  // by client: the event of the last one
+  struct {
+    std::uint64_t event = 0;
+    sim::Endpoint from{};
+    NodeId to{};
+    std::string_view type{};
+  } arrival_;  // of the latest message
+  NodeId sender_;
   std::map<std::pair<raft::Index, raft::Term>, LoggedWrite> writes_;
   std::map<NodeId, WalkBack> walks_;
   std::map<NodeId, std::uint64_t> lease_reads_;  // the event of the last read; 0: it used no lease

@@ -13,7 +13,8 @@ namespace {
 
 bool concerns_finders(const sim::Fact& fact) {
   using enum sim::FactKind;
-  if (fact.kind == kReceive) return analysis::is_vote_type(fact.message_type);
+  if (fact.kind == kReceive)
+    return analysis::is_vote_type(fact.message_type) || fact.from.client != 0;
   if (fact.kind == kNote) return !fact.has_core;
   return fact.kind != kSend && fact.kind != kDrop && fact.kind != kDuplicate;
 }
@@ -29,22 +30,6 @@ Sighting& Sighting::rests_on(const Absence& absence) {
   if (absence.fault != PointFault::kNone) faults.push_back(&absence);
   point.leader_failed = point.leader_failed || absence.led.value != 0;
   return *this;
-}
-
-Sighting& Sighting::shows(const CloseUp& moment) {
-  if (!moment || moment->at.events < since().events) return *this;
-  const auto later =
-      std::find_if(point.deciding.begin(), point.deciding.end(),
-                   [&](const DecidingMoment& one) { return one.at.events >= moment->at.events; });
-  if (later == point.deciding.end() || later->at != moment->at)
-    point.deciding.insert(later, *moment);
-  if (point.deciding.size() > 2) point.deciding.erase(point.deciding.begin());
-  return *this;
-}
-
-Sighting& Sighting::shows_disk(NodeId node) {
-  return shows(
-      DecidingMoment{.shows = DecidingMoment::Shows::kDisk, .at = point.seen, .node = node});
 }
 
 Sighting& Sighting::is_about(const LoggedWrite* write) {

@@ -33,10 +33,6 @@ struct Sighting {
   bool follows_a_write = false;          // the teacher has written before, which it does not need
 
   Sighting& rests_on(const Absence& absence);
-  // Adds a deciding moment, unless it lies before the point and its faults. The last two stay.
-  Sighting& shows(const CloseUp& moment);
-  // Adds the node's disk as it is when the point is seen.
-  Sighting& shows_disk(NodeId node);
   // Does nothing for null.
   Sighting& is_about(const LoggedWrite* write);
   // Returns the beginning of the point, or of an earlier fault.

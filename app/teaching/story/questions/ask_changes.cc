@@ -16,9 +16,12 @@ using words::phrase;
 
 void ask_how_it_takes_over(Asker& asker) {
   const Passage& passage = asker.passage();
-  const auto earlier = passage.played.chronicle.headlines({{}, passage.span.from});
-  if (earlier.empty() || earlier.back().news != News::kHandover) return;
-  const sim::NodeView& heir = *passage.before.view.node(earlier.back().fact.to.node);
+  const auto orders = passage.all(
+      [](const Decided& one) { return one.rule == decisions::AnyRule(raft::Rule::kTimeoutNow); });
+  const auto order = passage.earlier(
+      [](const Decided& one) { return one.rank() >= decisions::Rank::kStep && !is_loss(one); });
+  if (orders.empty() || !order || order->peer != orders.front()->who.node) return;
+  const sim::NodeView& heir = *passage.before.view.node(order->peer);
   const sim::RoleName role = passage.after.view.node(heir.id)->role;
   if (heir.role != sim::RoleName::kFollower ||
       (role != sim::RoleName::kCandidate && role != sim::RoleName::kLeader))
@@ -51,27 +54,22 @@ const sim::RequestView* newest_write(const Moment& moment) {
 
 void ask_what_survives(Asker& asker) {
   const Passage& passage = asker.passage();
-  const std::vector<const Headline*> wins = passage.all(News::kLeader);
+  const std::vector<const Decided*> wins = passage.all(decisions::is_victory);
   const sim::RequestView* write = newest_write(passage.before);
   const auto& nodes = passage.after.view.nodes;
   const auto errs = [](const sim::NodeView& node) { return !node.mistakes.empty(); };
-  if (wins.size() != 1 || wins.front()->ordered || write == nullptr ||
+  if (wins.size() != 1 || !was_won_by_timer(passage, *wins.front()) || write == nullptr ||
       passage.before.view.leader != raft::kNoNode ||
-      std::any_of(nodes.begin(), nodes.end(), errs) ||
-      passage.played.chronicle.first_violation() != nullptr)
+      std::any_of(nodes.begin(), nodes.end(), errs) || !passage.played.breaches.empty())
     return;
   // An earlier step has told the rule.
-  const auto earlier = passage.played.chronicle.headlines({{}, passage.span.from});
-  const auto tells_rule = [](const Headline& one) {
-    return one.refusal == raft::Reason::kLogOlder;
-  };
-  if (std::any_of(earlier.begin(), earlier.end(), tells_rule)) return;
-  const std::uint64_t now = passage.span.from.events;
-  for (const Life* life : passage.lives().of_request(*write, now)) {
-    if (!life->is_committed(now)) continue;
-    ask_if_the_winner_has(asker, wins.front()->fact.node, life->entry->index, *write);
-    return;
-  }
+  if (passage.earlier(is_refusal_of_log)) return;
+  const auto append = passage.earlier([&](const Decided& one) {
+    return is_append(one) && one.request == write->id && one.entries.back() != nullptr &&
+           passage.before.is_committed(*one.entries.back());
+  });
+  if (append)
+    ask_if_the_winner_has(asker, wins.front()->who.node, append->entries.back()->index, *write);
 }
 
 }  // namespace
@@ -106,9 +104,12 @@ void ask_about_members(Asker& asker) {
   constexpr std::size_t kFewestVoters = 3;
   const Passage& passage = asker.passage();
   const raft::ConfState *old = passage.before.view.members(), *now = passage.after.view.members();
-  const std::vector<const Headline*> settings = passage.all(News::kSetting);
-  if (passage.all(News::kMembers).size() != 1 || settings.size() != 1 ||
-      !settings.front()->is<sim::Change>() || old == nullptr || now == nullptr || *old == *now ||
+  const std::vector<const Decided*> deeds = passage.deeds();
+  const auto changes_members = [](const Decided& one) {
+    return has_written(one, decisions::ValueKind::kMembers);
+  };
+  if (deeds.size() > 1 || (!deeds.empty() && command_of<sim::Change>(*deeds.front()) == nullptr) ||
+      !passage.has(changes_members) || old == nullptr || now == nullptr || *old == *now ||
       !old->outgoing.empty() || !now->outgoing.empty() || now->voters.size() < kFewestVoters)
     return;
   const std::size_t voters = now->voters.size(), majority = analysis::majority_of(voters);

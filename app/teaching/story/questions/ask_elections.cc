@@ -1,8 +1,8 @@
 // The questions about who leads, about a vote, and about a candidate that cannot win.
 #include <algorithm>
 
-#include "app/teaching/story/played/contest.h"
-#include "app/teaching/story/played/moving.h"
+#include "app/simulation/analysis/elections.h"
+#include "app/teaching/lesson/outline/moving.h"
 #include "app/teaching/story/questions/asker.h"
 #include "app/teaching/story/telling/wording.h"
 #include "raft/node_name.h"
@@ -34,6 +34,12 @@ bool log_can_win(const Moment& moment, const sim::NodeView& node, bool in_reach)
   return analysis::tally(node.config, would_vote).is_majority();
 }
 
+struct Win {
+  raft::NodeId node;
+  raft::Term term;
+  bool ordered = false;  // a command or a handover began its election, and no timer
+};
+
 // The nodes beside the winner and the old leader that a learner may think of.
 struct Rivals {
   Nodes equals{};    // only the timers choose among them; the winner is one of them
@@ -42,17 +48,16 @@ struct Rivals {
 };
 
 // `eve` is just before the win. A node is outdated only if the picture of the question shows it.
-Rivals rivals_of(const Passage& passage, const Headline& win, const Moment& eve) {
+Rivals rivals_of(const Passage& passage, const Win& win, const Moment& eve) {
   Rivals rivals;
   const bool logs_count = std::none_of(eve.view.nodes.begin(), eve.view.nodes.end(), [](auto& one) {
     return one.mistakes.has(raft::Mistake::kVoteWithoutLogCheck);
   });
   for (const sim::NodeView& node : eve.view.nodes) {
-    if (node.id == win.fact.node) rivals.equals.push_back(node.id);
+    if (node.id == win.node) rivals.equals.push_back(node.id);
     const sim::NodeView* shown = passage.before.view.node(node.id);
-    if (node.id == win.fact.node || node.id == passage.before.view.leader || shown == nullptr ||
-        !raft::is_voter(node.config, node.id) ||
-        !analysis::can_talk(eve.view, node.id, win.fact.node))
+    if (node.id == win.node || node.id == passage.before.view.leader || shown == nullptr ||
+        !raft::is_voter(node.config, node.id) || !analysis::can_talk(eve.view, node.id, win.node))
       continue;
     if (log_can_win(eve, node, true)) {
       (win.ordered ? rivals.slower : rivals.equals).push_back(node.id);
@@ -64,13 +69,11 @@ Rivals rivals_of(const Passage& passage, const Headline& win, const Moment& eve)
   return rivals;
 }
 
-void ask_about_two_leaders(Asker& asker, const sim::NodeView& old, const Headline& win,
+void ask_about_two_leaders(Asker& asker, const sim::NodeView& old, const Win& win,
                            const Nodes& equals) {
   const Passage& passage = asker.passage();
   const std::string stays = one_leads({old.id}), other = one_leads(equals);
-  if (passage.played.chronicle.has_heard(old.id, win.fact.term, passage.span.to) ||
-      old.term >= win.fact.term || old.options.check_quorum)
-    return;
+  if (old.term >= win.term || old.options.check_quorum) return;
   const bool paused = passage.after.view.node(old.id)->state == sim::NodeState::kPaused;
   asker.add(
       Topic::kLeader, 9,
@@ -96,9 +99,9 @@ Phrase nobody_words(const Moment& now) {
              : phrase("No node");
 }
 
-void ask_about_one_leader(Asker& asker, const sim::NodeView* old, const Headline& win,
+void ask_about_one_leader(Asker& asker, const sim::NodeView* old, const Win& win,
                           const Rivals& rivals) {
-  const Phrase wins = phrase("{1} wins the election of term {2}.", win.fact.node, win.fact.term);
+  const Phrase wins = phrase("{1} wins the election of term {2}.", win.node, win.term);
   std::vector<Choice> choices = {
       {one_of(rivals.equals),
        rivals.equals.size() == 1
@@ -109,10 +112,10 @@ void ask_about_one_leader(Asker& asker, const sim::NodeView* old, const Headline
        phrase("An election needs only a majority, not all nodes."), "no leader"}};
   int worth = win.ordered ? 1 : 3;
   if (!rivals.slower.empty()) {
-    choices.push_back({one_of(rivals.slower),
-                       phrase("{1} is told to start an election, and does not wait for its timer.",
-                              win.fact.node),
-                       one_leads(rivals.slower)});
+    choices.push_back(
+        {one_of(rivals.slower),
+         phrase("{1} is told to start an election, and does not wait for its timer.", win.node),
+         one_leads(rivals.slower)});
   }
   if (!rivals.outdated.empty()) {
     choices.push_back({one_of(rivals.outdated),
@@ -133,20 +136,36 @@ void ask_about_one_leader(Asker& asker, const sim::NodeView* old, const Headline
   asker.add(Topic::kLeader, worth, phrase("Who leads next?"), std::move(choices));
 }
 
-// Returns 0 unless it is a refusal that follows from the logs, also as the picture of the question
-// shows them. It must still be visible afterwards.
-int worth_of_vote(const Passage& passage, const sim::Fact& vote) {
+// True for a refusal that follows from the logs, also as the picture of the question shows them. It
+// must still be visible afterwards.
+bool refuses_by_logs(const Passage& passage, const Decided& vote) {
   const auto& logs = passage.before.last_entries;
-  const raft::Event& core = vote.core;
-  if (!logs.contains(vote.node) || !logs.contains(core.peer) || vote.node == core.peer) return 0;
-  const sim::NodeView& voter = *passage.after.view.node(vote.node);
-  const bool shown = core.reason == raft::Reason::kLogOlder &&
-                     logs.at(core.peer) < logs.at(vote.node) && voter.term == vote.term &&
-                     voter.vote != core.peer;
-  return shown ? 9 : 0;
+  if (!is_refusal_of_log(vote) || vote.letter.type != "vote" || !logs.contains(vote.who.node) ||
+      !logs.contains(vote.peer))
+    return false;
+  const sim::NodeView& voter = *passage.after.view.node(vote.who.node);
+  return logs.at(vote.peer) < logs.at(voter.id) && voter.term == vote.letter.head.term &&
+         voter.vote != vote.peer;
 }
 
 }  // namespace
+
+bool is_refusal_of_log(const Decided& decided) {
+  return decided.rule == decisions::AnyRule(raft::Rule::kLogOlder) && decided.answer;
+}
+
+bool has_timed_out(const Passage& passage, const Decided& candidacy) {
+  return passage.played.session.command_at(candidacy.id.event) == nullptr &&
+         candidacy.letter.id == 0;
+}
+
+bool was_won_by_timer(const Passage& passage, const Decided& victory) {
+  // A pre-vote that succeeds belongs to the same candidacy.
+  const auto start = last_decided(passage.played, victory.position(), [&](const Decided& one) {
+    return one.who == victory.who && is_candidacy(one) && one.letter.type != "pre-vote-reply";
+  });
+  return start && has_timed_out(passage, *start);
+}
 
 Status ask_who_leads(Asker& asker) {
   const Passage& passage = asker.passage();
@@ -155,24 +174,22 @@ Status ask_who_leads(Asker& asker) {
   const sim::NodeView* shown = passage.before.view.node(passage.after.view.leader);
   if (winner == nullptr || winner == old || shown == nullptr || shown->term == winner->term)
     return ok();
-  const std::span<const Headline> all = passage.headlines();
-  const auto win = std::find_if(all.rbegin(), all.rend(), [&](const Headline& one) {
-    return one.news == News::kLeader && one.fact.node == winner->id;
-  });
-  if (win == all.rend()) return ok();
+  const std::vector<const Decided*> wins = passage.all(decisions::is_victory);
+  if (wins.empty() || wins.back()->who.node != winner->id) return ok();
   // The step before has told whom the voters refuse.
-  const auto earlier = passage.played.chronicle.headlines({{}, passage.span.from});
-  if (!earlier.empty() && earlier.back().refusal == raft::Reason::kLogOlder) return ok();
+  if (const auto last = passage.last_turn_before(); last && is_refusal_of_log(*last)) return ok();
+  const Win win{winner->id, winner->term, !was_won_by_timer(passage, *wins.back())};
   session::Session& session = passage.played.session;
-  RAFT_TRY_ASSIGN(const Moment eve, moment_at(session, {win->at.at, win->at.events - 1}));
+  RAFT_TRY_ASSIGN(const Moment eve,
+                  moment_at(session, {wins.back()->at, wins.back()->id.event - 1}));
   RAFT_TRY(move_session(session, passage.span.to));
-  const Rivals rivals = rivals_of(passage, *win, eve);
+  const Rivals rivals = rivals_of(passage, win, eve);
   // "One of all nodes" is no answer to think about.
   if (rivals.equals.size() == passage.after.view.nodes.size()) return ok();
   const std::vector<const sim::NodeView*> leaders = passage.after.leaders();
-  if (leaders.size() == 1) ask_about_one_leader(asker, old, *win, rivals);
+  if (leaders.size() == 1) ask_about_one_leader(asker, old, win, rivals);
   if (leaders.size() == 2 && leaders.front() == old)
-    ask_about_two_leaders(asker, *old, *win, rivals.equals);
+    ask_about_two_leaders(asker, *old, win, rivals.equals);
   return ok();
 }
 
@@ -199,11 +216,15 @@ bool ask_how_many_win(Asker& asker, Topic topic, int worth, const Nodes& rivals)
 
 void ask_about_a_tie(Asker& asker) {
   const Passage& passage = asker.passage();
-  const std::vector<const Headline*> lost = passage.all(News::kNoWinner);
-  if (lost.empty() || passage.after.leaders().size() > 1) return;
-  const std::optional<Tie> tie =
-      tie_of(passage.after, passage.played.chronicle, lost.back()->fact.node);
-  if (!tie || tie->votes.size() != 2) return;
+  const std::vector<const Decided*> orders = passage.all(decisions::command_of<sim::Campaign>);
+  if (orders.size() != 2 || orders[0]->at != orders[1]->at || !passage.after.leaders().empty())
+    return;
+  const raft::Term term = passage.after.view.term;
+  const std::optional<analysis::Tie> tie = analysis::tie_in(passage.after.view, term);
+  // A later command may still give that term a leader.
+  const auto wins = [term](const Decided& one) { return is_victory(one) && one.seen.term == term; };
+  if (!tie || tie->votes.size() != 2 || last_decided(passage.played, passage.played.end, wins))
+    return;
   const Nodes rivals = {tie->votes.front().first, tie->votes.back().first};
   // Unless the links decide who votes for whom, chance does.
   for (const sim::NodeView& voter : passage.after.view.nodes) {
@@ -211,59 +232,46 @@ void ask_about_a_tie(Asker& asker) {
         analysis::can_talk(passage.after.view, voter.id, rivals.back()))
       return;
   }
-  const auto starts_both = [&](const Headline& one) {
-    return starters_from(one, passage.headlines()).size() == 2;
-  };
-  if (std::any_of(passage.headlines().begin(), passage.headlines().end(), starts_both))
-    ask_how_many_win(asker, Topic::kCandidate, 9, rivals);
+  ask_how_many_win(asker, Topic::kCandidate, 9, rivals);
 }
 
 void ask_about_a_vote(Asker& asker) {
   const Passage& passage = asker.passage();
-  const sim::Fact* best = nullptr;
-  int worth = 0;
-  for (const sim::Fact& vote : passage.played.chronicle.ballots(passage.span)) {
-    if (vote.kind != sim::FactKind::kVote || vote.core.pre_vote ||
-        worth_of_vote(passage, vote) <= worth)
-      continue;
-    best = &vote;
-    worth = worth_of_vote(passage, vote);
-  }
-  if (best == nullptr) return;
-  const raft::Event& vote = best->core;
-  const std::string votes = "vote " + node_name(best->node) + " = " + node_name(vote.peer);
+  const auto refusals =
+      passage.all([&](const Decided& one) { return refuses_by_logs(passage, one); });
+  if (refusals.empty()) return;
+  const decisions::Seen& voter = refusals.front()->seen;
+  const decisions::MessageHead& asked = voter.message;
+  const std::string votes = "vote " + node_name(voter.node) + " = " + node_name(asked.from);
+  const bool is_unheard =
+      passage.has(decisions::is_candidacy) && !passage.has(decisions::command_of<sim::Campaign>);
   asker.add(
-      Topic::kVote, worth,
-      then(
-          passage.all(News::kSetting).empty() ? phrase("{1} asks for votes.", vote.peer) : Phrase(),
-          phrase("Does {2} vote for {1} in term {3}?", vote.peer, best->node, best->term)),
+      Topic::kVote, 9,
+      then(is_unheard ? phrase("{1} asks for votes.", asked.from) : Phrase(),
+           phrase("Does {2} vote for {1} in term {3}?", asked.from, voter.node, asked.term)),
       {{phrase("It grants its vote"),
         phrase("A new term is not enough: the voter also compares the logs."), votes},
        {phrase("It refuses"),
         phrase("The log of {1} ends with entry {2} of term {3}, so it is behind that of {4}, which "
                "ends with entry {5} of term {6}.",
-               vote.peer, vote.index, vote.term, best->node, vote.other_index, vote.other_term),
+               asked.from, asked.index, asked.log_term, voter.node, voter.last, voter.last_term),
         "not " + votes}});
 }
 
 void ask_about_a_candidate(Asker& asker) {
   const Passage& passage = asker.passage();
-  const std::span<const Headline> all = passage.headlines();
-  if (all.size() != 1 || all.front().news != News::kNoWinner ||
-      all.front().fact.core.reason != raft::Reason::kElectionTimeout)
-    return;
-  // The timer may have run out before the question.
-  if (all.front().fact.event <= passage.span.from.events) return;
-  ask_about_a_timeout(asker, all.front().fact);
+  const std::vector<const Decided*> starts = passage.all(decisions::is_candidacy);
+  if (!starts.empty() && passage.deeds().empty() && has_timed_out(passage, *starts.back()))
+    ask_about_a_timeout(asker, *starts.back());
 }
 
-void ask_about_a_timeout(Asker& asker, const sim::Fact& start) {
+void ask_about_a_timeout(Asker& asker, const Decided& start) {
   const Passage& passage = asker.passage();
-  const sim::NodeView* node = passage.before.view.node(start.node);
+  const sim::NodeView* node = passage.before.view.node(start.who.node);
   if (node == nullptr || node->state != sim::NodeState::kUp ||
       analysis::reach_of(passage.before.view, *node).is_majority())
     return;
-  const bool trial = start.role == raft::Role::kPreCandidate;
+  const bool trial = takes_role(start, raft::Role::kPreCandidate);
   if (trial != (passage.after.view.node(node->id)->term == node->term)) return;
   const std::string leads = one_leads({node->id});
   const std::string rises =

@@ -32,9 +32,10 @@ class PointAsker {
   void ask() {
     using enum PointKind;
     if (point_.kind == kBlackout || point_.kind == kRestart) return what_a_crash_keeps();
-    if (point_.kind == kBusyClients) return how_many_copies();
     if (point_.kind == kLostWrite || point_.kind == kLostMajorityEntry || point_.kind == kLogRepair)
       return which_entry_wins();
+    if (point_.kind == kNoMajority || point_.kind == kPreVote) return what_a_timeout_brings();
+    if (point_.kind == kCatchUp) return who_fills_the_gap();
     if (!passage_.span.has(point_.turns.empty() ? point_.seen : point_.turns.front())) return;
     switch (point_.kind) {
       case kCutLink:
@@ -59,12 +60,8 @@ class PointAsker {
         return who_wins();
       case kReplication:
       case kMinorityFails:
+      case kBusyClients:
         return how_many_copies();
-      case kCatchUp:
-        return who_fills_the_gap();
-      case kNoMajority:
-      case kPreVote:
-        return what_a_timeout_brings();
       case kRead:
         return what_a_read_needs();
       case kCompaction:
@@ -118,20 +115,19 @@ class PointAsker {
   }
 
   void how_many_votes() {
-    const std::vector<const Headline*> wins = passage_.all(News::kLeader);
+    const std::vector<const Decided*> wins = passage_.all(decisions::is_victory);
     if (wins.empty()) return;
-    const sim::Fact& win = wins.back()->fact;
+    const decisions::Seen& win = wins.back()->seen;
     std::string enough = "leader " + node_name(win.node);
     for (const sim::NodeView& node : passage_.after.view.nodes) {
       if (node.vote == win.node)
         enough += " and vote " + node_name(node.id) + " = " + node_name(win.node);
     }
     add_numbers(Topic::kLeader, phrase("How many nodes must vote for the next leader?"),
-                win.core.votes.granted, enough);
+                decisions::nodes_in(win.granted).size(), enough);
   }
 
   void how_many_copies() {
-    if (point_.kind == PointKind::kBusyClients && passage_.all(News::kBusy).empty()) return;
     const raft::Event* fewest = nullptr;
     for (const sim::Fact& fact : passage_.played.session.facts()) {
       if (fact.event > passage_.span.from.events &&
@@ -203,27 +199,28 @@ class PointAsker {
           "not " + goes_on}});
   }
 
+  // The step ends while the answer is on its way, so no condition can look at the client.
   void what_a_lease_allows() {
+    const auto trusts_lease = [this](const Decided& one) {
+      return one.who.node == point_.node &&
+             one.rule == decisions::AnyRule(raft::Rule::kLeaseHolds) && one.answer;
+    };
+    if (!passage_.has(trusts_lease)) return;
     add(Topic::kClient,
         phrase("This read may use the lease of {1}. What does {1} do?", point_.node),
         {{phrase("It answers at once"),
-          phrase("While its lease lasts, no other leader can commit a write."), result_ + "ok"},
-         {phrase("It first asks a majority"), phrase("A leader needs that only without a lease."),
-          result_ + "pending"}});
+          phrase("While its lease lasts, no other leader can commit a write."), "leader " + node_},
+         {phrase("It first asks a majority"),
+          phrase("A leader needs that only without a lease.")}});
   }
 
   void what_a_timeout_brings() {
     if (!point_.write.empty()) return whether_it_commits();
-    const auto ballots = passage_.played.chronicle.ballots(passage_.span);
-    const auto last = std::find_if(ballots.rbegin(), ballots.rend(), [](const sim::Fact& fact) {
-      return fact.core.reason == raft::Reason::kElectionTimeout;
-    });
-    if (last != ballots.rend()) return ask_about_a_timeout(asker_, *last);
-    if (ballots.empty()) return;
-    const raft::NodeId candidate = ballots.front().node;
-    if (ballots.front().core.reason != raft::Reason::kAskedToCampaign ||
-        !analysis::is_cut_off(passage_.after.view, *passage_.after.view.node(candidate)))
-      return;
+    const std::vector<const Decided*> starts = passage_.all(decisions::is_candidacy);
+    if (starts.empty()) return;
+    if (has_timed_out(passage_, *starts.back())) return ask_about_a_timeout(asker_, *starts.back());
+    const raft::NodeId candidate = starts.back()->who.node;
+    if (!analysis::is_cut_off(passage_.after.view, *passage_.after.view.node(candidate))) return;
     const std::string leads = "leader " + node_name(candidate);
     add(Topic::kLeader, phrase("{1} asks for votes. Does it win?", candidate),
         {{phrase("It loses"), phrase("A candidate needs the votes of a majority."), "not " + leads},
@@ -258,6 +255,10 @@ class PointAsker {
 
   void who_wins() {
     if (point_.kind == PointKind::kRefusedCandidate) {
+      const auto refuses = [this](const Decided& one) {
+        return one.rank() == decisions::Rank::kRefusal && one.letter.from.node == point_.node;
+      };
+      if (!passage_.has(refuses)) return;
       return add(
           Topic::kLeader, phrase("{1} asks for votes. Does it win?", point_.node),
           {{phrase("It loses"), phrase("A node refuses a candidate whose log is behind its own."),
@@ -312,13 +313,14 @@ class PointAsker {
   }
 
   void which_entry_wins() {
-    const std::vector<const Headline*> cuts = passage_.all(News::kOverwrite);
+    const std::vector<const Decided*> cuts = passage_.all(decisions::is_removal);
     if (cuts.empty() || passage_.before.open.empty()) return whether_the_write_counts();
-    const sim::Fact& cut = cuts.front()->fact;
+    const decisions::Seen& cut = cuts.front()->seen;
     for (const OpenEntry& open : passage_.before.open) {
-      if (open.entry->index != cut.core.index || open.entry->term != cut.core.term) continue;
+      if (open.entry->index != cut.fresh || !analysis::lists(open.holders, cut.node)) continue;
       const std::string fewer = "disks " + id_of(open) + " < " + std::to_string(open.disks);
-      add(Topic::kEntry, phrase("What does {1} do with its entry {2}?", cut.node, cut.core.index),
+      return add(
+          Topic::kEntry, phrase("What does {1} do with its entry {2}?", cut.node, cut.fresh),
           {{phrase("It takes the leader's instead"),
             phrase("A follower does not keep an entry that conflicts with its leader's log."),
             fewer},
@@ -327,12 +329,12 @@ class PointAsker {
            {phrase("It passes it to the leader"),
             phrase("Entries flow only from the leader to its followers.")}});
     }
+    whether_the_write_counts();
   }
 
   // A picture shows the log of a node that is down, so this is asked before the crash.
   void what_a_crash_keeps() {
-    const std::vector<const Headline*> crashes = passage_.all(News::kCrash);
-    if (crashes.empty() || point_.index.value == 0) return;
+    if (!passage_.has(decisions::command_of<sim::Crash>) || point_.index.value == 0) return;
     const bool all = point_.kind == PointKind::kBlackout;
     const auto& nodes = passage_.after.view.nodes;
     const auto runs = [&](const sim::NodeView& one) {

@@ -23,14 +23,16 @@ Choice success_choice(const sim::RequestView& request, bool stuck) {
 
 void ask_about_a_client(Asker& asker) {
   const Passage& passage = asker.passage();
-  const std::vector<const Headline*> sent = passage.all(News::kRequest);
+  const std::vector<const Decided*> sent = passage.all(decisions::command_of<sim::Request>);
   const sim::RequestView* request = sent.empty() ? nullptr : passage.request_of(*sent.front());
-  if (request == nullptr || is_failed_cas(*request) || !passage.all(News::kViolation).empty() ||
-      passage.has_had(News::kViolation) ||
+  if (request == nullptr || is_failed_cas(*request) ||
+      !breaches_in(passage.played, {{}, passage.span.to}).empty() ||
       request->request.operation == sim::Operation::kReadIndex ||
       request->request.read > sim::ReadMode::kIndex)
     return;
   const bool done = request->outcome == sim::Outcome::kOk;
+  // Any request is without an answer for a while.
+  if (!done && passage.span.to.at - request->called < sim::ticks(2)) return;
   const sim::NodeView* leader = passage.before.view.node(done ? request->answered : request->asked);
   if (leader == nullptr || leader->role != sim::RoleName::kLeader ||
       leader->state != sim::NodeState::kUp || !leader->mistakes.empty() ||
@@ -65,7 +67,7 @@ void ask_about_a_client(Asker& asker) {
   choices.front().holds = result + "ok";
   int worth = done ? 5 : 8;
   if (done && !reach.is_joint() && reach.voters.have == reach.voters.of) {
-    if (passage.has_had(News::kAnswer)) return;
+    if (passage.earlier(decisions::ends_request)) return;
     choices[1].reason = phrase("It is the leader's job to take the requests of clients.");
     worth = 0;
   }

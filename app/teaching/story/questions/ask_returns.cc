@@ -11,26 +11,22 @@ using raft::node_name;
 using words::phrase;
 using words::Phrase;
 
-// True if the node was a leader when it crashed, and no node has restarted since. The step about
-// such a restart would give the answer away.
-bool returns_first_as_old_leader(const Passage& passage, raft::NodeId node) {
-  bool led = false;
-  for (const Headline& one : passage.played.chronicle.headlines({{}, passage.span.from})) {
-    if (one.fact.kind == sim::FactKind::kCrash && one.fact.node == node) led = one.was_leader;
-    if (one.fact.kind == sim::FactKind::kRestart) led = false;
-  }
-  return led;
+bool is_heal(const Decided& decided) {
+  return decided.command != nullptr && sim::is_one_of<sim::Heal, sim::Mend>(*decided.command);
 }
 
 void ask_about_a_restart(Asker& asker) {
   const Passage& passage = asker.passage();
-  const std::span<const Headline> all = passage.headlines();
-  if (all.size() != 1 || all.front().fact.kind != sim::FactKind::kRestart) return;
-  const raft::NodeId id = all.front().fact.node;
-  const sim::NodeView* old = passage.before.view.node(id);
-  if (old == nullptr || old->state != sim::NodeState::kDown ||
-      !returns_first_as_old_leader(passage, id))
-    return;
+  const std::vector<const Decided*> all = passage.deeds();
+  const auto* restart = all.size() == 1 ? command_of<sim::Restart>(*all.front()) : nullptr;
+  if (restart == nullptr || passage.has(decisions::is_candidacy)) return;
+  const raft::NodeId id = restart->node;
+  // The step about an earlier restart would give the answer away.
+  const auto last = passage.earlier([id](const Decided& one) {
+    return one.rule == decisions::AnyRule(kv::Rule::kStarts) ||
+           (one.rule == decisions::AnyRule(decisions::WorldRule::kCrashes) && one.who.node == id);
+  });
+  if (!last || last->who.node != id || last->seen.role != raft::Role::kLeader) return;
   const std::string role = "role " + node_name(id) + " = ";
   std::vector<Choice> choices = {
       {phrase("As a follower"),
@@ -44,7 +40,7 @@ void ask_about_a_restart(Asker& asker) {
        role + "leader"}};
   asker.shuffle(choices);
   asker.add(Topic::kRestart, 6, phrase("{1} was the leader. In which role does it restart?", id),
-            std::move(choices), &all.front());
+            std::move(choices), all.front());
 }
 
 std::uint64_t snapshots_to(const Moment& moment, raft::NodeId node) {
@@ -55,13 +51,17 @@ std::uint64_t snapshots_to(const Moment& moment, raft::NodeId node) {
 
 void ask_how_it_catches_up(Asker& asker) {
   const Passage& passage = asker.passage();
-  std::vector<const Headline*> news = passage.all(News::kSnapshotSent);
+  std::vector<const Decided*> news = passage.all([](const Decided& one) {
+    return one.rule == decisions::AnyRule(decisions::WorldRule::kSendsSnapshot);
+  });
   const bool by_snapshot = !news.empty();
-  if (!by_snapshot) news = passage.all(News::kCaughtUp);
-  if (news.empty() || !passage.all(News::kOverwrite).empty()) return;
-  const sim::Fact& fact = news.front()->fact;
+  if (!by_snapshot)
+    news = passage.all(
+        [&](const Decided& one) { return is_append(one) && is_turn(passage.played, one); });
+  if (news.empty() || passage.has(decisions::is_removal)) return;
   const sim::NodeView* leader = passage.before.view.node(passage.before.view.leader);
-  const sim::NodeView* node = passage.before.view.node(by_snapshot ? fact.to.node : fact.node);
+  const sim::NodeView* node =
+      passage.before.view.node(by_snapshot ? news.front()->peer : news.front()->who.node);
   // Without a compacted log, there is nothing to think about.
   if (leader == nullptr || node == nullptr || leader->first.value <= 1 ||
       node->last >= leader->last || by_snapshot != (node->last.value + 1 < leader->first.value))
@@ -114,21 +114,18 @@ void ask_if_the_leader_stays(Asker& asker, const sim::NodeView& leader,
   asker.add(Topic::kReturn, other.role == sim::RoleName::kLeader ? 6 : 9,
             phrase("{1} and {2} can talk again. What does {1} do?", leader.id, other.id),
             std::move(choices),
-            asker.passage().all(News::kHeal).empty() ? nullptr
-                                                     : asker.passage().all(News::kHeal).front());
+            asker.passage().has(is_heal) ? asker.passage().all(is_heal).front() : nullptr);
 }
 
 void ask_about_a_reunion(Asker& asker) {
   const Passage& passage = asker.passage();
   const Moment &before = passage.before, &after = passage.after;
-  const auto earlier = passage.played.chronicle.headlines({{}, passage.span.from});
-  const bool healed =
-      !passage.all(News::kHeal).empty() || (!earlier.empty() && earlier.back().news == News::kHeal);
-  if (!healed || !passage.all(News::kLeader).empty()) return;
-  for (const Headline* down : passage.all(News::kStepDown)) {
-    const sim::NodeView *leader = before.view.node(down->fact.node),
-                        *other = before.view.node(down->fact.core.peer);
-    if (down->fact.core.reason == raft::Reason::kHigherTermSeen && leader != nullptr &&
+  if ((!passage.has(is_heal) && !passage.earlier(is_heal)) || passage.has(decisions::is_victory))
+    return;
+  for (const Decided* down : passage.all(decisions::is_resignation)) {
+    const sim::NodeView *leader = before.view.node(down->who.node),
+                        *other = before.view.node(down->peer);
+    if (down->rule == decisions::AnyRule(raft::Rule::kHigherTerm) && leader != nullptr &&
         other != nullptr && other->term > leader->term &&
         analysis::can_talk(after.view, leader->id, other->id))
       return ask_if_the_leader_stays(asker, *leader, *other);

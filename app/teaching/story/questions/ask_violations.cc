@@ -7,8 +7,9 @@
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/outline/shortened.h"
 #include "app/teaching/lesson/verdict.h"
+#include "app/teaching/story/points/point.h"
 #include "app/teaching/story/questions/asker.h"
-#include "app/teaching/story/telling/step_words.h"
+#include "app/teaching/story/telling/plot.h"
 #include "app/teaching/story/telling/wording.h"
 
 namespace story {
@@ -37,9 +38,9 @@ Phrase promise_words(Property property) {
                 Phrase::of_key(std::string(row.sentence)));
 }
 
-bool breaks(std::span<const Headline> headlines, Property property) {
-  return std::any_of(headlines.begin(), headlines.end(), [property](const Headline& one) {
-    return one.news == News::kViolation && one.property == property;
+bool breaks(const Played& played, const Span& span, Property property) {
+  return std::ranges::any_of(breaches_in(played, span), [property](const Breach* one) {
+    return one->violation.property == property;
   });
 }
 
@@ -56,10 +57,11 @@ Choice value_choice(const sim::RequestView& read, const std::optional<std::strin
           reason, scenario::print(scenario::Predicate{result})};
 }
 
-bool ask_about_stale_read(Asker& asker, const Headline& violation, int worth) {
+bool ask_about_stale_read(Asker& asker, const Breach& violation, int worth) {
   const Passage& passage = asker.passage();
   const sim::Requests& all = passage.after.view.requests;
-  const sim::RequestView& read = *passage.request_of(violation);
+  const sim::RequestView& read = all[static_cast<std::size_t>(violation.request - 1)];
+  if (read.request.operation != sim::Operation::kGet) return false;
   // The question must not fit another request, too.
   for (const sim::RequestView& other : all) {
     const bool over = other.returned && other.return_event <= passage.span.from.events;
@@ -68,7 +70,10 @@ bool ask_about_stale_read(Asker& asker, const Headline& violation, int worth) {
   const auto newer =
       check::value_told(all[static_cast<std::size_t>(violation.newer - 1)], read.request.key);
   if (!newer) return false;
-  const bool local = local_reader(passage, read) != raft::kNoNode;
+  const bool local =
+      last_decided(passage.played, passage.span.to, [&read](const Decided& one) {
+        return one.request == read.id && one.rule == decisions::AnyRule(kv::Rule::kReadsLocally);
+      }).has_value();
   std::vector<Choice> choices = {
       value_choice(read, *newer,
                    phrase("That is the newest value, but the store of {1} does not hold it.",
@@ -83,7 +88,8 @@ bool ask_about_stale_read(Asker& asker, const Headline& violation, int worth) {
        "not result r" + std::to_string(read.id) + " = ok"}};
   if (choices[0].text == choices[1].text) return false;
   asker.shuffle(choices);
-  const std::vector<const Headline*> sent = violation_step(passage, violation).tells;
+  const std::vector<const Decided*> sent = passage.all(
+      [&read](const Decided& one) { return one.command && one.id.event == read.call_event; });
   return asker.add(Topic::kViolation, worth,
                    read.request.read == sim::ReadMode::kLocal
                        ? phrase("“{1}” reaches {2} as a local read. What does the client get?",
@@ -94,7 +100,7 @@ bool ask_about_stale_read(Asker& asker, const Headline& violation, int worth) {
 }
 
 // No predicate tells whether a property holds, so these options have no conditions.
-void ask_which_property(Asker& asker, const Headline& violation, int worth) {
+void ask_which_property(Asker& asker, const check::Violation& violation, int worth) {
   constexpr std::size_t kProperties = 2;
   const Passage& passage = asker.passage();
   const auto promise = [](Property property) {
@@ -103,7 +109,9 @@ void ask_which_property(Asker& asker, const Headline& violation, int worth) {
   std::vector<Choice> choices = {
       {breach_words(violation.property),
        phrase("This promise is violated: {1}", promise(violation.property)), "", true}};
-  const auto so_far = passage.played.chronicle.headlines({{}, passage.span.to});
+  const auto loses_disk = [](const Decided& one) {
+    return std::holds_alternative<sim::DiskLost>(one.detail);
+  };
   for (const Property other :
        {Property::kElectionSafety, Property::kLeaderCompleteness, Property::kStateMachineSafety}) {
     // A second vote soon leads to a second leader.
@@ -111,10 +119,9 @@ void ask_which_property(Asker& asker, const Headline& violation, int worth) {
         violation.property == Property::kVoteOnce && other == Property::kElectionSafety;
     // After a lost disk, a leader of an old term may lack an entry without violating the property.
     const bool looks_true = other == Property::kLeaderCompleteness &&
-                            std::any_of(so_far.begin(), so_far.end(), [](const Headline& one) {
-                              return std::holds_alternative<sim::DiskLost>(one.fact.detail);
-                            });
-    if (choices.size() < kProperties && !looks_true && !breaks(so_far, other) && !follows)
+                            last_decided(passage.played, passage.span.to, loses_disk);
+    if (choices.size() < kProperties && !looks_true &&
+        !breaks(passage.played, {{}, passage.span.to}, other) && !follows)
       choices.push_back(
           {breach_words(other), phrase("This promise still holds: {1}", promise(other))});
   }
@@ -137,25 +144,24 @@ std::optional<Property> property_named_by(const lesson::Choice& choice) {
 }  // namespace
 
 void ask_about_a_violation(Asker& asker) {
-  const std::vector<const Headline*> all = asker.passage().all(News::kViolation);
+  const Passage& passage = asker.passage();
+  const Played& played = passage.played;
+  const std::vector<const Breach*> all = breaches_in(played, passage.span);
   if (all.empty()) return;
-  const Headline* chosen = chosen_violation(asker.passage());
-  const Headline* violation = chosen != nullptr ? chosen : all.front();
-  const bool first =
-      violation == chosen || violation == asker.passage().played.chronicle.first_violation();
-  // That a node votes twice is no question if the mistake says so. What follows from it is one.
-  const std::vector<raft::NodeId> twins = twin_leaders(asker.passage(), *violation);
-  const auto leads_already = [&](const sim::NodeView* old) {
-    return std::count(twins.begin(), twins.end(), old->id) > 0;
-  };
-  const std::vector<const sim::NodeView*> leaders = asker.passage().before.leaders();
-  if (first && !twins.empty() && std::none_of(leaders.begin(), leaders.end(), leads_already) &&
-      ask_how_many_win(asker, Topic::kViolation, kClimax, twins))
+  const auto chosen = std::ranges::find_if(all, [&played](const Breach* one) {
+    return played.plot != nullptr && played.plot->chosen &&
+           std::ranges::contains(played.plot->points, one->violation.property, &Point::property);
+  });
+  const Breach& breach = chosen != all.end() ? **chosen : *all.front();
+  const bool first = chosen != all.end() || &breach == &played.breaches.front();
+  const std::vector<const sim::NodeView*> leaders = passage.after.leaders();
+  if (first && leaders.size() == 2 && leaders[0]->term == leaders[1]->term &&
+      passage.before.leaders().empty() &&
+      ask_how_many_win(asker, Topic::kViolation, kClimax, {leaders[0]->id, leaders[1]->id}))
     return;
-  const bool asked = is_stale_read(asker.passage(), *violation) &&
-                     ask_about_stale_read(asker, *violation, first ? kClimax : 7);
+  const bool asked = breach.newer != 0 && ask_about_stale_read(asker, breach, first ? kClimax : 7);
   // Later violations just follow from the first.
-  if (!asked && first) ask_which_property(asker, *violation, kClimax);
+  if (!asked && first) ask_which_property(asker, breach.violation, kClimax);
 }
 
 bool is_checked_in_story(const lesson::Predict& question) {
@@ -173,7 +179,7 @@ std::vector<std::string> wrong_properties(const Played& played) {
     for (const lesson::Choice& choice : question->choices) {
       if (!choice.marked || choice.holds) continue;
       const std::optional<Property> named = property_named_by(choice);
-      if (!named || breaks(played.chronicle.headlines(span), *named)) continue;
+      if (!named || breaks(played, span, *named)) continue;
       errors.push_back(lesson::at_line(played.lesson.file, choice.line,
                                        words::tr("The next step does not violate this check. "
                                                  "Move its end, or remove the question.")));

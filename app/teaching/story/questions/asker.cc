@@ -8,25 +8,25 @@
 
 namespace story {
 
-Asker::Asker(const Passage& passage) : passage_(passage) {
-  for (const Headline& one : passage.headlines()) {
-    if (one.commanded) commands_.push_back(&one);
-  }
-}
+Asker::Asker(const Passage& passage) : passage_(passage), commands_(passage.deeds()) {}
 
 bool Asker::add(Topic topic, int worth, const words::Phrase& question, std::vector<Choice> choices,
-                const Headline* told) {
+                const Decided* told) {
   constexpr std::size_t kMostForeseen = 2, kMostTold = 8;
   // The answer may hang on a command that the learner has not been told.
   const bool all_told = commands_.size() <= kMostTold;
   if (!all_told && topic != Topic::kViolation) return false;
   words::Phrase lead_in;
-  for (const Headline* one : commands_) {
+  for (const Decided* one : commands_) {
+    // Nobody could tell which of two equal requests the question means.
+    if (told != nullptr && one != told && told->command != nullptr &&
+        *one->command == *told->command)
+      return false;
     // Requests that come later do not change what the first one gets.
-    const bool follows =
-        told != nullptr && one > told && one->news == News::kRequest && topic == Topic::kClient;
+    const bool follows = told != nullptr && one > told &&
+                         command_of<sim::Request>(*one) != nullptr && topic == Topic::kClient;
     if (all_told && one != told && !follows)
-      lead_in = then(lead_in, joint_deed_words(passage_, *one));
+      lead_in = then(lead_in, deed_words(passage_.played, *one));
   }
   const bool foreseeable =
       lead_in.empty() || commands_.size() <= kMostForeseen || topic == Topic::kViolation;

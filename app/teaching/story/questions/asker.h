@@ -21,7 +21,7 @@ class Asker {
   // REQUIRES: the session is at the end of the passage.
   // `told` is a command that the question tells itself.
   bool add(Topic topic, int worth, const words::Phrase& question, std::vector<Choice> choices,
-           const Headline* told = nullptr);
+           const Decided* told = nullptr);
   // The same without a lead-in. REQUIRES: the session is where the question is decided.
   bool add(Question question);
   // Moves the right option to a place that depends on the passage.
@@ -30,9 +30,15 @@ class Asker {
 
  private:
   const Passage& passage_;
-  std::vector<const Headline*> commands_;
+  std::vector<const Decided*> commands_;
   std::vector<Question> found_;
 };
+
+// True if the election timer has led to this candidacy.
+bool has_timed_out(const Passage& passage, const Decided& candidacy);
+bool was_won_by_timer(const Passage& passage, const Decided& victory);
+// True if a voter refuses a candidate because of its log.
+bool is_refusal_of_log(const Decided& decided);
 
 // Asks about entries that are not committed. REQUIRES: the session is at the start.
 void ask_about_the_present(Asker& asker);
@@ -42,8 +48,8 @@ void ask_about_a_return(Asker& asker);
 void ask_about_a_successor(Asker& asker);
 void ask_about_members(Asker& asker);
 void ask_about_a_candidate(Asker& asker);
-// Asks what comes of the election that a node without a majority begins in this fact.
-void ask_about_a_timeout(Asker& asker, const sim::Fact& start);
+// Asks what comes of the election that a node without a majority begins by this decision.
+void ask_about_a_timeout(Asker& asker, const Decided& start);
 // Moves the session, and moves it back. Errors: those of Session::seek().
 Status ask_who_leads(Asker& asker);
 // Asks how many of these candidates win the term. Returns false if the run does not decide it.

@@ -32,9 +32,9 @@ bool is_about_point(const Question& question, const Point& point, const Passage&
       return topic == Topic::kClient;
     case kLostWrite:
     case kLostMajorityEntry:
-      return topic == Topic::kEntry && !passage.all(News::kOverwrite).empty();
+      return topic == Topic::kEntry && passage.has(decisions::is_removal);
     case kInheritedWrite:
-      return topic == Topic::kEntry && !passage.all(News::kInherited).empty();
+      return topic == Topic::kEntry && !passage.has(decisions::is_removal);
     case kRestart:
       return topic == Topic::kRestart;
     case kSnapshot:
@@ -65,14 +65,20 @@ Result<std::optional<MainQuestion>> main_question_of(Played& played, const Point
                                                      const std::vector<Span>& steps,
                                                      std::size_t seen) {
   // Some points are decided before a picture shows them, such as by the crash of a blackout.
+  // If several nodes in a row replace an entry, the question comes before the first.
+  std::optional<MainQuestion> main;
   for (std::size_t step = seen; step > 0 && !is_before(steps[step].to, point.begins); --step) {
     RAFT_TRY_ASSIGN(std::vector<Question> found, questions_on_point(played, point, steps[step]));
-    if (!found.empty()) return std::optional(MainQuestion{std::move(found.front()), step});
+    if (main && (found.empty() || found.front().topic != Topic::kEntry ||
+                 main->question.topic != Topic::kEntry))
+      break;
+    if (!found.empty()) main = MainQuestion{std::move(found.front()), step};
   }
-  if (seen == 0) return std::optional<MainQuestion>();
-  RAFT_TRY_ASSIGN(std::vector<Question> others, questions_of(played, steps[seen]));
-  if (others.empty()) return std::optional<MainQuestion>();
-  return std::optional(MainQuestion{std::move(others.front()), seen});
+  for (std::size_t step = seen; step > 0 && !main; --step) {
+    RAFT_TRY_ASSIGN(std::vector<Question> others, questions_of(played, steps[step]));
+    if (!others.empty()) main = MainQuestion{std::move(others.front()), step};
+  }
+  return main;
 }
 
 Result<std::optional<MainQuestion>> turn_question_of(Played& played, const Point& point,

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "app/teaching/lesson/outline/moving.h"
 #include "app/teaching/story/document/source.h"
-#include "app/teaching/story/played/moving.h"
 #include "app/teaching/story/questions/asker.h"
 
 namespace story {
@@ -31,11 +31,6 @@ Result<std::vector<Question>> questions_of(Played& played, const Span& span) {
   std::stable_sort(found.begin(), found.end(),
                    [](const Question& a, const Question& b) { return a.worth > b.worth; });
   return found;
-}
-
-bool gives_away(Hint hint, Topic topic) {
-  if (hint == Hint::kElections) return topic == Topic::kLeader || topic == Topic::kCandidate;
-  return topic == Topic::kNotCommitted || (hint == Hint::kCommits && topic == Topic::kClient);
 }
 
 Proposal proposal_of(const Question& question) {

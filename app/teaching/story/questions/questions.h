@@ -7,7 +7,7 @@
 
 #include "app/support/words/phrase.h"
 #include "app/teaching/lesson/outline/outline.h"
-#include "app/teaching/story/telling/telling.h"
+#include "app/teaching/lesson/outline/played.h"
 
 namespace story {
 
@@ -45,9 +45,6 @@ struct Question {
 // Returns the questions to ask at `span.from` that the run has decided at `span.to`, best first.
 // Moves the session. Errors: those of Session::seek().
 Result<std::vector<Question>> questions_of(Played& played, const Span& span);
-
-// True if a step's hint helps with a question on this topic.
-bool gives_away(Hint hint, Topic topic);
 
 // A question in the current language, whose words a teacher may change.
 struct Proposal {

@@ -1,4 +1,4 @@
-// The words of a step in which no time passes, and a close-up shows how something has come about.
+// The words of a step in which no time passes, and a close-up shows a node or a message.
 #pragma once
 
 #include <cstdint>
@@ -7,19 +7,19 @@
 
 namespace story {
 
-// One of the first two is set.
+// One of the two is set.
 struct CloseLook {
   std::uint64_t message = 0;
   raft::NodeId node{};
-  bool at_vote = false;  // a vote matters more than that the voter steps down
 };
 
-// Tells what the message has done at its arrival, or what the node holds at `at`. Returns no title
-// if the message is still on its way, or has done nothing worth telling. Moves the session.
-// Errors: those of Session::seek().
+// Returns what a close-up of this decision opens: its message, or else its node. Nullopt for a
+// command and for a client.
+std::optional<CloseLook> look_into(const Decided& decided);
+
+// Tells what the message has led to, if it has arrived by `at`. For a node, it tells its last
+// decision. Returns no title if there is no such node, or no such message between nodes
+// yet. Moves the session. Errors: those of Session::seek().
 Result<Told> tell_close_up(Played& played, const sim::Position& at, const CloseLook& look);
-// The same, but any node and any message between nodes gets a title, if only a plain one without a
-// text.
-Result<Told> tell_any_close_up(Played& played, const sim::Position& at, const CloseLook& look);
 
 }  // namespace story

@@ -1,7 +1,6 @@
 #include "app/teaching/story/telling/wording.h"
 
 #include "app/explaining/why/answer.h"
-#include "app/simulation/teller/rule_behind.h"
 #include "app/support/words/lists.h"
 #include "app/teaching/lesson/outline/shortened.h"
 
@@ -36,8 +35,6 @@ Phrase then(const Phrase& first, const Phrase& second) {
 }
 
 Phrase as_sentence(const Phrase& clause) { return clause.empty() ? clause : why::sentence(clause); }
-
-Phrase rule_words(const sim::Fact& fact) { return as_sentence(words::rule_behind(fact)); }
 
 std::string request_name(const sim::RequestView& request) {
   return shortened(sim::describe(request.request));

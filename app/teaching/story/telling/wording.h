@@ -17,8 +17,6 @@ words::Phrase one_of(const std::vector<raft::NodeId>& nodes);
 words::Phrase then(const words::Phrase& first, const words::Phrase& second);
 // Makes a sentence of a clause. An empty clause stays empty.
 words::Phrase as_sentence(const words::Phrase& clause);
-// Returns the sentence with the rule of Raft behind the fact.
-words::Phrase rule_words(const sim::Fact& fact);
 // Returns "put color=red", shortened.
 std::string request_name(const sim::RequestView& request);
 // True for a cas that was answered, and has found another value than it expected.

@@ -61,11 +61,15 @@ Status Guide::open(const std::string& path, std::uint64_t rules) {
   return ok();
 }
 
-Status Guide::try_out(const std::string& path) {
+Status Guide::try_out(const std::string& path, std::size_t step) {
   RAFT_TRY_ASSIGN(LessonRun::Opened opened, LessonRun::open(path));
   files_.visit(std::move(opened.session));
   opened.run->put_on_trial();
   begin(std::move(opened.run));
+  lesson::Walkthrough& walk = lesson()->walk();
+  Status done = ok();
+  while (done && walk.step() < step && !walk.finished()) done = walk.go_on(session_);
+  if (step > 0) after(done);
   return ok();
 }
 

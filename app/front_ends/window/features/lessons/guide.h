@@ -27,7 +27,7 @@ class Guide {
   // unreadable or is not a valid lesson. `rules` is that of LessonRun::open().
   Status open(const std::string& path, std::uint64_t rules = 0);
   // The same for an author. The user's run waits, and is back when the lesson is closed.
-  Status try_out(const std::string& path);
+  Status try_out(const std::string& path, std::size_t step);
   LessonRun* lesson();  // null: none is open
   // The bundled lessons. The list is empty until find_lessons() is called.
   const std::vector<LessonEntry>& lessons() const { return lessons_; }

@@ -236,13 +236,13 @@ void add_options(PanelContext& c, Column& box) {
                                                tr_later("As it ran"), state.in_steps)
                                : piece::none()});
   if (chosen.family == Format::kMp4) {
-    const std::uint64_t seconds = c.part<Exporting>().film_seconds();
     box.flow(
         {number_choice<std::uint64_t>(
              "export.speed", state.millis_per_second,
              {{tr_later("Slow"), 500}, {tr_later("Usual speed"), 1000}, {tr_later("Fast"), 3000}}),
-         seconds == 0 ? piece::none()
-                      : piece::label(tr("The film lasts {1} seconds.", seconds), box.type().small)},
+         number_choice("export.film_size", state.film_width,
+                       {{tr_later("Usual size"), 0}, {"640×360", 640}, {"1920×1080", 1920}}),
+         piece::label(c.part<Exporting>().film_estimate(), box.type().small)},
         Gap::kSmall);
   }
   if (state.format == Format::kPng) add_picture_options(c, box);
@@ -250,6 +250,12 @@ void add_options(PanelContext& c, Column& box) {
   if (data || (plays && !(has_story && state.in_steps))) {
     box.fields({{tr("From"), piece::input("export.from", state.from, {.hint = "tick:0"})},
                 {tr("To"), piece::input("export.to", state.to, {.hint = "end"})}});
+  } else if (has_story && (plays || state.format == Format::kSlides) &&
+             !c.part<Exporting>().writes_course()) {
+    const std::string last = std::to_string(c.part<Exporting>().story()->steps());
+    box.fields(
+        {{tr("From step"), piece::input("export.first_step", state.first_step, {.hint = "1"})},
+         {tr("To step"), piece::input("export.last_step", state.last_step, {.hint = last})}});
   }
 }
 

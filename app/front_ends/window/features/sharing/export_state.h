@@ -16,6 +16,8 @@ struct ExportState {
   std::size_t page = 0;                    // of the preview
   std::uint64_t millis_per_second = 1000;  // the speed of a film
   int picture_width = 0;                   // 0: the format's default
+  int film_width = 0;                      // likewise
+  std::string first_step, last_step;       // as typed; empty: the story's first and last
   std::string from, to;  // positions as on the command line; empty: start and end of the run
   std::string path;
   std::string overwrite;  // an existing file that the user was warned about

@@ -51,6 +51,13 @@ exporter::SlideName slide_shown_in(Storytelling& story) {
   return name;
 }
 
+// Returns the range as `--steps` takes it. Empty: all steps.
+std::string typed_steps(const ExportState& state) {
+  const bool is_whole = state.lesson || exporter::is_still(state.format) ||
+                        (state.first_step.empty() && state.last_step.empty());
+  return is_whole ? "" : state.first_step + "-" + state.last_step;
+}
+
 const scene::Theme* theme_of_slides(const ExportState& state) {
   return state.dark ? &scene::dark_theme() : &scene::light_theme();
 }
@@ -89,6 +96,7 @@ void Exporting::begin_dialog(const std::string& file) {
   state.written.clear();
   state.overwrite.clear();
   state.copied = false;
+  state.first_step = state.last_step = {};
   previewed_.clear();
   played_.reset();
   // A name that the user has typed stays, until another run or story is shared.
@@ -120,10 +128,10 @@ void Exporting::open_dialog(std::unique_ptr<story::Document> proof, std::string 
   const bool sound = story() != nullptr && story()->played() != nullptr && !story()->has_errors();
   outline_ =
       sound ? std::make_shared<story::Outline>(story::outline_of(*story()->played())) : nullptr;
-  presses_.reset();
+  presses_.clear();
   has_ffmpeg_ = exporter::can_make_films();
   can_copy_ = can_copy_pictures();
-  film_seconds_.clear();
+  shots_.clear();
   if (!state.lesson && exporter::is_still(state.format)) state.page = shown_page();
 }
 
@@ -247,13 +255,16 @@ std::size_t Exporting::preview_pages() {
   if (state.lesson) return story() == nullptr ? 0 : exporter::text_pages(story()->text());
   if (follows_story()) {
     const std::size_t title_pages = state.format == exporter::Format::kHtml ? 0 : 1;
-    if (outline_ == nullptr) return 0;
-    if (view() != exporter::View::kClass) return outline_->scenes.size() + title_pages;
-    if (!presses_ && story() != nullptr && story()->played() != nullptr) {
-      const auto deck = presenting::Deck::of(outline_, story()->played()->session);
-      presses_ = deck ? deck->size() : outline_->scenes.size();
+    const Result<exporter::Options> chosen = options();
+    if (outline_ == nullptr || !chosen) return 0;
+    const auto [known, fresh] =
+        presses_.try_emplace(typed_steps(state), chosen->story->scenes.size());
+    if (fresh && story() != nullptr && story()->played() != nullptr) {
+      if (const auto deck = presenting::Deck::of(chosen->story, story()->played()->session))
+        known->second = deck->size();
     }
-    return presses_.value_or(outline_->scenes.size()) + title_pages;
+    const bool for_class = view() == exporter::View::kClass;
+    return (for_class ? known->second : chosen->story->scenes.size()) + title_pages;
   }
   // A run that is too long for a story would take too long to play for a preview.
   const bool has_run = story() != nullptr && story()->played() != nullptr;
@@ -271,7 +282,7 @@ const scene::DisplayList& Exporting::preview(const scene::TextMeasure& measure) 
                              std::string(exporter::view_name(view())) + std::to_string(state.page) +
                              (state.in_steps ? " in steps " : " ") + (state.dark ? "dark " : "") +
                              std::to_string(state.picture_width) + "\n" + state.from + "\n" +
-                             state.to;
+                             state.to + typed_steps(state);
   if (preview_ && wanted == previewed_) return *preview_;
   previewed_ = wanted;
   preview_.emplace(measure);
@@ -332,14 +343,16 @@ void Exporting::play_or_stop() {
   if (!played_->pass(0)) played_.reset();
 }
 
-std::uint64_t Exporting::film_seconds() {
+std::string Exporting::film_estimate() {
   const Result<exporter::Options> chosen = options();
-  if (!chosen || !can_play()) return 0;
-  const auto [known, fresh] = film_seconds_.try_emplace(chosen->millis_per_second);
-  if (!fresh) return known->second;
-  if (const auto shots = exporter::shots_of(story()->played()->session, *chosen))
-    known->second = (shots->back().end() + chosen->fps - 1) / chosen->fps;
-  return known->second;
+  if (!chosen || !can_play()) return "";
+  const auto [known, fresh] = shots_.try_emplace(typed_steps(state_.own<ExportState>()) + " " +
+                                                 std::to_string(chosen->millis_per_second));
+  if (fresh) {
+    if (auto shots = exporter::shots_of(story()->played()->session, *chosen))
+      known->second = *std::move(shots);
+  }
+  return known->second.empty() ? "" : exporter::film_estimate(*chosen, known->second);
 }
 
 Status Exporting::begin_copy() {
@@ -379,13 +392,14 @@ Result<exporter::Options> Exporting::options() {
   options.name =
       std::filesystem::path(state_.file.empty() ? state_.opened : state_.file).stem().string();
   if (exporter::is_film(state.format)) options.millis_per_second = state.millis_per_second;
-  if (!state.lesson && state.format == exporter::Format::kPng && state.picture_width > 0)
-    std::tie(options.width, options.height) =
-        std::pair{state.picture_width, state.picture_width * 9 / 16};
+  if (!state.lesson && state.format == exporter::Format::kPng) options.width = state.picture_width;
+  if (!state.lesson && exporter::is_film(state.format)) options.width = state.film_width;
+  options.height = options.width * 9 / 16;
   if (follows_story()) {
     options.story = outline_;
-    if (exporter::is_film(state.format) && !state_.shown.has(Show::kStory) && outline_ != nullptr)
-      options.story = std::make_shared<story::Outline>(exporter::with_logs_shown(*outline_));
+    if (const std::string steps = typed_steps(state); outline_ != nullptr && !steps.empty()) {
+      RAFT_TRY_ASSIGN(options.story, exporter::part_of(*outline_, steps));
+    }
     if (exporter::is_still(state.format)) options.slide = {0, state.page + 1};
     if (!exporter::is_page(state.format)) options.theme = theme_of_slides(state);
   } else if (exporter::is_still(state.format) || state.format == exporter::Format::kApp) {

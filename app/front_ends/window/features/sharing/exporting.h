@@ -8,6 +8,7 @@
 #include <string>
 
 #include "app/export/format.h"
+#include "app/export/shots.h"
 #include "app/pictures/scene/display_list.h"
 #include "app/support/files/scratch_folder.h"
 #include "raft/result.h"
@@ -65,7 +66,7 @@ class Exporting {
   bool plays() const { return played_ != nullptr; }
   void play_or_stop();
   // 0 unless the film follows the story.
-  std::uint64_t film_seconds();
+  std::string film_estimate();
   // False if pictures cannot go to the clipboard here.
   bool can_copy() const { return can_copy_; }
   // Starts to make a PNG for the clipboard.
@@ -103,9 +104,9 @@ class Exporting {
   std::string why_no_draft_;
   std::string proposed_;  // the last name that the dialog has proposed, without its ending
   std::shared_ptr<const story::Outline> outline_;  // null unless the story is free of errors
-  std::optional<std::size_t> presses_;             // of its class picture, which may split a scene
+  std::map<std::string, std::size_t> presses_;     // by steps. The class picture may split a scene
   exporter::View story_view_ = exporter::View::kClass;
-  std::map<std::uint64_t, std::uint64_t> film_seconds_;  // by speed
+  std::map<std::string, std::vector<exporter::Shot>> shots_;  // by speed and steps
   bool has_ffmpeg_ = true, can_copy_ = false;
   std::optional<files::ScratchFolder> for_clipboard_;  // where the job writes a picture to copy
   std::unique_ptr<PlayedPreview> played_;

@@ -7,6 +7,8 @@
 #include "app/front_ends/window/features/lessons/puzzling.h"
 #include "app/front_ends/window/features/story/actions.h"
 #include "app/front_ends/window/features/story/panels/story.h"
+#include "app/front_ends/window/features/story/story_requests.h"
+#include "app/front_ends/window/features/watch/additions.h"
 #include "app/support/files/text_file.h"
 
 namespace ui {
@@ -15,12 +17,21 @@ namespace {
 
 Storytelling& edits_of_story(Common& app) { return app.part<Storytelling>(); }
 
+Piece lesson_button(PanelContext& c, in_story::MakeLesson wish, bool enabled) {
+  if (!c.part<Storytelling>().can_make_lesson()) return piece::none();
+  return piece::button("story.of_this",
+                       {.label = tr("Make a lesson of this"),
+                        .enabled = enabled,
+                        .tip = {tr("Draft slides that show how this has come about")}},
+                       c.sends(InStory{std::move(wish)}));
+}
+
 class StoryFeature final : public Feature {
  public:
   explicit StoryFeature(Common& app)
       : state_(app.state()),
         story_(app.session(), state_, app.playback(), app.files(), app.part<Guide>()) {
-    app.offer(story_);
+    app.offer(story_, buttons_);
   }
 
   void work(Phase phase, double seconds) override {
@@ -79,6 +90,12 @@ class StoryFeature final : public Feature {
 
   UiState& state_;
   Storytelling story_;
+  LessonButtons buttons_{[](PanelContext& c, const why::Question& question, bool enabled) {
+                           return lesson_button(c, {.question = question}, enabled);
+                         },
+                         [](PanelContext& c, std::uint64_t event) {
+                           return lesson_button(c, {.event = event}, true);
+                         }};
 };
 
 }  // namespace

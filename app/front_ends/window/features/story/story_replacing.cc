@@ -14,6 +14,7 @@ Status Storytelling::open(const std::string& path) {
 void Storytelling::begin(std::unique_ptr<story::Document> document) {
   earlier_.clear();
   later_.clear();
+  drafted_from_.reset();
   take(std::move(document));
 }
 
@@ -56,7 +57,7 @@ void Storytelling::undo() {
     choose(dropped->step);
     return file_.keep();
   }
-  if (!document_->can_undo() && !earlier_.empty()) return exchange_story(earlier_, later_);
+  if (document_->is_as_drafted() && !earlier_.empty()) return exchange_story(earlier_, later_);
   edit(&story::Document::undo);
 }
 

@@ -53,6 +53,8 @@ struct StoryHandler {
     }
   }
 
+  void operator()(const MakeLesson& ask) { telling.make_lesson(ask.question, ask.event); }
+
   void operator()(const AtStart& ask) {
     StoryStart* start = telling.start();
     if (start == nullptr) return;
@@ -85,6 +87,18 @@ struct StoryHandler {
   }
   void operator()(const ToggleFocus& ask) { telling.toggle_focus(ask.item); }
   void operator()(const AddCloseUp& ask) { telling.add_close_up({ask.message, ask.node}); }
+  void operator()(const SwitchCloseUp& ask) {
+    telling.edit_steps(
+        [ask, step = telling.step()](Document& story) { return story.set_close_up(step, ask.on); });
+  }
+  void operator()(const AddTextSlide& ask) {
+    if (!telling.edit([ask](Document& story) { return story.add_text_slide(ask.place); })) return;
+    telling.choose(ask.place);
+    telling.editing.tab = story::FieldKind::kWall;
+    telling.editing.focus = true;
+    telling.work_in(0);
+  }
+  void operator()(const ShowRing& ask) { telling.show_ring(ask.ring); }
   void operator()(const RemovePress& ask) { telling.remove_press(ask.field); }
   void operator()(const SetPicture& ask) {
     telling.edit([&](Document& story) { return story.set_picture(ask.step, ask.logs); });

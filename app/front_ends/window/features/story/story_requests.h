@@ -6,6 +6,7 @@
 #include <string>
 #include <variant>
 
+#include "app/explaining/why/question.h"
 #include "app/teaching/lesson/outline/span.h"
 
 namespace ui {
@@ -35,6 +36,12 @@ enum class Button : std::uint8_t {
   kDeclineNewPart,
   kEditAnyway,
   kKeepAnswer,
+};
+
+// --- From Watch
+struct MakeLesson {
+  why::Question question{};
+  std::uint64_t event = 0;  // if set, the lesson is about this event's decision instead
 };
 
 // --- The start screen
@@ -70,6 +77,15 @@ struct ToggleFocus {
 struct AddCloseUp {
   std::uint64_t message = 0;
   raft::NodeId node{};
+};
+struct SwitchCloseUp {
+  bool on = false;
+};
+struct AddTextSlide {
+  std::size_t place = 0;
+};
+struct ShowRing {
+  bool ring = false;
 };
 struct RemovePress {
   std::size_t field = 0;  // index into the fields of Storytelling::typed
@@ -124,7 +140,8 @@ struct InStory {
                in_story::SetPicture, in_story::SetWayIn, in_story::RewordQuestion,
                in_story::RemoveQuestion, in_story::MakeTask, in_story::RemoveTask, in_story::GoTo,
                in_story::DragHandle, in_story::MoveStepEnd, in_story::MoveTrimEdge,
-               in_story::Untrim, in_story::AtStart>
+               in_story::Untrim, in_story::AtStart, in_story::MakeLesson, in_story::SwitchCloseUp,
+               in_story::AddTextSlide, in_story::ShowRing>
       what;
 };
 

@@ -9,6 +9,7 @@
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/widgets/keys.h"
 #include "app/simulation/session/line.h"
+#include "app/teaching/story/points/own_point.h"
 
 namespace ui {
 namespace {
@@ -35,14 +36,16 @@ StoryStart* Storytelling::start() const {
   return at_start_ && state_.shown.has(Show::kStory) ? start_.get() : nullptr;
 }
 
-Status Storytelling::open_start() {
+Status Storytelling::open_start(std::optional<story::Point> own) {
   if (playback_.run().session() == nullptr)
     return Error{Code::kInvalidArgument, words::tr("A trace cannot become a story")};
   if (std::string why = why_no_story_of(session_); !why.empty())
     return Error{Code::kInvalidArgument, std::move(why)};
-  if (start_ == nullptr || start_->is_stopped() || !start_->is_about(session_, playback_.runs())) {
-    RAFT_TRY_ASSIGN(auto offer, story_cards::StoryOffer::start(session_.recording(),
-                                                               {.name = name_of_run(state_)}));
+  if (own || start_ == nullptr || start_->is_stopped() ||
+      !start_->is_about(session_, playback_.runs())) {
+    RAFT_TRY_ASSIGN(auto offer, story_cards::StoryOffer::start(
+                                    session_.recording(),
+                                    {.name = name_of_run(state_), .own = std::move(own)}));
     start_ = std::make_shared<StoryStart>(std::move(offer), session_, playback_.runs());
   }
   start_->wants_draft = start_->has_no_choice();
@@ -50,6 +53,22 @@ Status Storytelling::open_start() {
   view_.pause();
   state_.notice.clear();
   return ok();
+}
+
+bool Storytelling::can_make_lesson() const {
+  return playback_.run().session() == &session_ && playback_.own_run().lesson == nullptr &&
+         state_.shown.why_not(Show::kStory).empty() && !state_.shown.has(Show::kProof) &&
+         !state_.shown.has(Show::kCheck) && why_no_story_of(session_).empty();
+}
+
+void Storytelling::make_lesson(const why::Question& question, std::uint64_t event) {
+  if (!can_make_lesson()) return;
+  playback_.stand();
+  Result<story::Point> point =
+      story::own_point(session_, event == 0 ? question : story::about_event(session_, event));
+  const Status begun = point ? open_start(*std::move(point)) : point.error();
+  if (begun) open_mode();
+  show_error(state_, begun);
 }
 
 void Storytelling::draft_again() {
@@ -114,14 +133,22 @@ Status Storytelling::draft_run() {
   // Each holds a whole run.
   constexpr std::size_t kMostEarlier = 5;
   if (earlier_.size() == kMostEarlier) earlier_.erase(earlier_.begin());
-  if (document_ != nullptr)
+  auto drafted = std::make_unique<story::Document>(start_->chosen().draft.markdown, "lesson.md",
+                                                   start_->offer().original().disk_images);
+  Result<std::size_t> lost = 0;
+  if (document_ != nullptr) {
+    if (drafted_from_ == playback_.openings()) lost = drafted->keep_words_of(*document_);
     earlier_.push_back({std::move(document_), file_.origin(), "", forms_, offers_, source_});
+  }
   later_.clear();
-  take(std::make_unique<story::Document>(start_->chosen().draft.markdown, "lesson.md",
-                                         start_->offer().original().disk_images));
+  take(std::move(drafted));
+  drafted_from_ = playback_.openings();
   source_ = source_of_draft(*start_, document_->played());
   file_.begin_without_file();
-  state_.notice.clear();
+  state_.notice =
+      lost && *lost == 0
+          ? ""
+          : words::tr("Some of your words have no step in this draft. Undo brings them back");
   return ok();
 }
 

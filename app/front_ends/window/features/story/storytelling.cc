@@ -330,6 +330,10 @@ void Storytelling::toggle_focus(const std::string& item) {
   });
 }
 
+void Storytelling::show_ring(bool ring) {
+  edit([&](story::Document& story) { return story.set_ring(step_, ring, line_of_focus()); });
+}
+
 void Storytelling::follow(double seconds) {
   const bool shown = state_.shown.has(Show::kStory);
   if (!shown || !ImGui::GetIO().WantTextInput) commit();
@@ -397,7 +401,7 @@ void Storytelling::record_from(std::size_t step) {
 void Storytelling::try_as_learner() {
   commit();
   const Result<std::string> path = file_.to_play();
-  const Status tried = path ? guide_.try_out(*path) : path.error();
+  const Status tried = path ? guide_.try_out(*path, step_) : path.error();
   if (!tried) state_.notice = tried.error().message;
 }
 

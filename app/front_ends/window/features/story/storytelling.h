@@ -10,12 +10,14 @@
 #include <utility>
 #include <vector>
 
+#include "app/explaining/why/question.h"
 #include "app/front_ends/window/features/story/question_form.h"
 #include "app/front_ends/window/features/story/reworded_offers.h"
 #include "app/front_ends/window/features/story/story_editing.h"
 #include "app/front_ends/window/features/story/story_file.h"
 #include "app/front_ends/window/features/story/story_view.h"
 #include "app/teaching/story/document/document.h"
+#include "app/teaching/story/points/point.h"
 
 namespace ui {
 
@@ -48,6 +50,10 @@ class Storytelling {
   void enter();
   // Leaves a proof of drawn logs, and shows its draft. Asks about an unsaved story first.
   void enter_with(std::unique_ptr<story::Document> proof);
+  // Shows the start screen with the answer to the question as its chosen card. If `event` is set,
+  // the question is how that event has come about.
+  void make_lesson(const why::Question& question, std::uint64_t event);
+  bool can_make_lesson() const;
   // Shows the story as it is. REQUIRES: there is a document.
   void show();
   // Shows the start screen. The story stays until a new draft replaces it.
@@ -128,6 +134,7 @@ class Storytelling {
   const std::optional<sim::Position>& trim_start() const { return trim_start_; }
   // Adds the item to the step's focus, or takes it out.
   void toggle_focus(const std::string& item);
+  void show_ring(bool ring);
 
   const std::vector<story::Proposal>& proposals() const { return proposals_; }
   const std::vector<story::Task>& tasks() const { return tasks_; }
@@ -150,7 +157,7 @@ class Storytelling {
 
   // Replaces the user's run, after asking to save it. enter() returns to the story.
   void record_again();
-  // The user's run waits meanwhile.
+  // It starts at the chosen step. The user's run waits meanwhile.
   void try_as_learner();
 
   // True while typed words wait for commit(), which also brings them into the spare copy.
@@ -169,7 +176,7 @@ class Storytelling {
     std::shared_ptr<StorySource> source{};
   };
 
-  Status open_start();
+  Status open_start(std::optional<story::Point> own = {});
   Status draft_run();
   void open_mode();
   bool take_start_keys();
@@ -219,7 +226,8 @@ class Storytelling {
     sim::Position tip{};
     bool operator==(const Origin&) const = default;
   };
-  Origin origin_;  // the user's run when the story was last shown
+  Origin origin_;                              // the user's run when the story was last shown
+  std::optional<std::uint64_t> drafted_from_;  // the opening of the run that the story tells
   std::optional<std::uint64_t> recorded_run_;
   std::size_t recorded_step_ = 0;
 };

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "app/explaining/step/tick.h"
+#include "app/explaining/why/question.h"
 #include "app/front_ends/window/common/panels.h"
 #include "app/pictures/log_table/table.h"
 #include "app/simulation/decisions/follow.h"
@@ -56,6 +57,12 @@ class StepInWatch {
 // The page "Your program", about the user's own core.
 struct ProgramPage {
   DrawPage draw;
+};
+
+// The buttons "Make a lesson of this". They are no piece if the run cannot become a lesson.
+struct LessonButtons {
+  Piece (*of_answer)(PanelContext& c, const why::Question& question, bool enabled);
+  Piece (*of_event)(PanelContext& c, std::uint64_t event);
 };
 
 // In Draw logs, the dialog Raft's options edits the options of the drawing.

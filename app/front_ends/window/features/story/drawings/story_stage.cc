@@ -1,4 +1,4 @@
-// The chosen step in the class picture. A click adds a close-up, or changes the step's focus.
+// The chosen step's slide. A click adds a close-up, or changes the step's focus.
 #include <algorithm>
 #include <optional>
 #include <utility>
@@ -10,12 +10,11 @@
 namespace ui::drawing {
 namespace {
 
-// A slide has the wide layout, so a pane that is a little too narrow for it draws smaller.
-picture::Frame stage_frame(const scene::Box& box) {
-  constexpr float kLeastWidth = 460, kWideLayout = 860;
-  const picture::Frame inset = picture::inset_frame(box);
-  if (!inset.narrow || box.w < kLeastWidth) return inset;
-  return {box, box.w / kWideLayout, false, inset.margin};
+// The largest box in the shape of a slide, in the middle of the pane.
+scene::Box slide_box(float width, float height) {
+  constexpr float kShape = 16.0F / 9, kEdge = 8;
+  const float w = std::max(1.0F, std::min(width - 2 * kEdge, (height - 2 * kEdge) * kShape));
+  return {(width - w) / 2, (height - w / kShape) / 2, w, w / kShape};
 }
 
 // What the mouse does with a mark of the picture.
@@ -55,26 +54,19 @@ StageOffer stage_offer(const picture::Mark& mark, const picture::Content& conten
 }  // namespace
 
 void draw_story_stage(PanelContext& c, const scene::Box& box) {
-  // A lower pane needs its room for the nodes.
-  constexpr float kLeastForTitle = 260, kLeastForText = 420;
   Pane s(c.gui, "###stage", box, c.gui.theme->canvas);
   StoryView& view = c.part<Storytelling>().view();
   const presenting::Deck* deck = view.deck();
   if (deck == nullptr) return;
   const std::size_t press = c.part<Storytelling>().press();
-  picture::Words shown = presenting::words_of(
-      c.part<Storytelling>().typed.as_typed(press, deck->outline()), deck->outline().names);
-  if (s.h() < kLeastForText) {
-    shown.text.clear();
-    shown.options.clear();
-  }
-  if (s.h() < kLeastForTitle) shown.headline.clear();
-  const scene::Box all{0, 0, s.w(), s.h()};
-  const picture::Content content = view.content(press);
+  const story::Scene typed = c.part<Storytelling>().typed.as_typed(press, deck->outline());
+  const picture::Words shown = presenting::words_of(typed, deck->outline().names);
+  const scene::Box all = slide_box(s.w(), s.h());
+  picture::Content content = view.content(press);
+  if (auto text = presenting::text_slide_of(typed, deck->outline().names)) content.exhibit = text;
   const picture::Marks marks =
-      picture::draw(s.pen(), stage_frame(all),
-                    {content, deck->scene().needs(press), shown,
-                     s.h() < kLeastForText ? picture::Bands{} : picture::usual_bands()});
+      deck->draw(s.pen(), picture::slide_frame(all), press, {&shown, &content});
+  s.list().rect(all, 0, s.pen().stroked(c.gui.theme->control, 1));
   const Touch touch = s.touch("stage", all, true, false);
   StageOffer hovered;
   for (const picture::Mark& mark : marks) {

@@ -7,6 +7,7 @@
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/outline/trimmed_steps.h"
+#include "app/teaching/story/document/close_up_steps.h"
 
 namespace ui {
 namespace {
@@ -31,6 +32,23 @@ Piece picture_of(PanelContext& c, std::size_t step) {
                                                                 : drawing::step_picture(c, step);
 }
 
+void add_picture_choices(PanelContext& c, Column& page) {
+  Storytelling& story = c.part<Storytelling>();
+  const story::Played* played = story.document()->played();
+  if (played == nullptr || story.view().deck() == nullptr ||
+      story::close_look_of(*played, story.step()) || story::is_text_slide(*played, story.step()))
+    return;
+  const bool ring = story.view().deck()->scene().needs(story.press()).form == picture::Form::kRing;
+  page.flow(
+      {piece::choice("story.form",
+                     {{tr_later("Logs"), !ring, c.sends(InStory{in_story::ShowRing{false}})},
+                      {tr_later("Ring"), ring, c.sends(InStory{in_story::ShowRing{true}})}}),
+       piece::toggle("story.close_up", story.document()->has_close_up(story.step()),
+                     [&c](bool on) { c.out.emplace_back(InStory{in_story::SwitchCloseUp{on}}); }),
+       piece::label(tr("Close-up"), page.type().small)},
+      Gap::kSmall);
+}
+
 void add_chosen_step(PanelContext& c, Column& page, bool trimmed) {
   Storytelling& story = c.part<Storytelling>();
   const story::Document& document = *story.document();
@@ -43,12 +61,19 @@ void add_chosen_step(PanelContext& c, Column& page, bool trimmed) {
            piece::text(place_of(document, step, trimmed), page.type().faint)))});
   add_step_words(c, page);
   add_problems(document, step, page);
+  add_picture_choices(c, page);
+  const auto text_slide = [&](const char* name, const std::string& label, std::size_t place) {
+    return story_link(page, name, label, {tr("Add a slide of text, without a picture")},
+                      c.sends(InStory{in_story::AddTextSlide{place}}));
+  };
   const bool last = step + 1 == document.steps();
   const bool walled = story.typed.has_wall();
   page.flow({story_link(page, "add_slide", walled ? tr("Add a slide") : tr("Own slide text"),
                         {walled ? tr("It shows the step's next pause, from the moment on the tape")
                                 : tr("The class then gets a shorter text than readers do")},
                         c.sends(InStory{in_story::Button::kAddPress})),
+             step == 0 ? text_slide("text_before", tr("Text before"), 0) : piece::none(),
+             text_slide("text_after", tr("Text after"), step + 1),
              last ? piece::none()
                   : story_link(page, "join", tr("Join with step {1}", step + 2), {},
                                c.sends(InStory{in_story::JoinWithNext{step}})),

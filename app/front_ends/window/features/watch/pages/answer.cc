@@ -4,6 +4,7 @@
 
 #include "app/explaining/why/needs.h"
 #include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/watch/additions.h"
 #include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/features/watch/drawings/node_grids.h"
 #include "app/front_ends/window/features/watch/pages/chain.h"
@@ -127,6 +128,8 @@ void draw_ways_on(PanelContext& c, Column& page, const Asking::Open& open) {
                                      .tip = {why::title(open.earlier.back().question).text()}},
                                     c.sends(GoBackToQuestion{})));
   }
+  if (answer != nullptr && !answer->chain.links.empty() && !open.shows_way)
+    buttons.push_back(c.part<LessonButtons>().of_answer(c, open.question, enabled));
   if (!buttons.empty()) page.flow(buttons);
 }
 

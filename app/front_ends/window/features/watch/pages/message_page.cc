@@ -4,6 +4,7 @@
 #include "app/checking/readers/written_fields.h"
 #include "app/explaining/explain/forecast.h"
 #include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/watch/additions.h"
 #include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/simulation/cluster/dialect.h"
 #include "app/simulation/teller/labels.h"
@@ -79,7 +80,7 @@ void draw_message_entries(Column& page, const raft::Message& message) {
 }
 
 // Shows why the message was sent. Skips the direct cause, which is always the send itself.
-void draw_message_cause(const PanelContext& c, Column& page, const sim::MessageView& message) {
+void draw_message_cause(PanelContext& c, Column& page, const sim::MessageView& message) {
   const sim::Fact* cause = c.run.fact(message.cause);
   if (cause == nullptr) return;
   const sim::Fact* before = c.run.fact(cause->cause);
@@ -87,6 +88,7 @@ void draw_message_cause(const PanelContext& c, Column& page, const sim::MessageV
   page.heading(tr("Why it was sent"));
   page.text(words.what.text(), page.type().body);
   page.text(words.reason.text(), page.type().small);
+  page.flow({c.part<LessonButtons>().of_event(c, cause->event)}, Gap::kSmall);
 }
 
 // What the receiver will do with the message, step by step.

@@ -1,4 +1,4 @@
-#include "app/teaching/story/played/moving.h"
+#include "app/teaching/lesson/outline/moving.h"
 
 namespace story {
 namespace {

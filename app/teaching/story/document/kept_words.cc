@@ -1,0 +1,144 @@
+// Carries what a teacher has written over to a new draft of the same run.
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "app/teaching/story/document/close_up_steps.h"
+#include "app/teaching/story/document/document.h"
+
+namespace story {
+namespace {
+
+// Returns the step's lines outside its heading and its blocks, which include lists and tables.
+Lines prose_of(const Source& source, const SourceStep& step) {
+  Lines lines;
+  for (std::size_t line = step.heading.end; line < step.end; ++line) {
+    const auto has_line = [line](const Piece& one) {
+      return one.fenced && one.line <= line && line < one.end;
+    };
+    if (std::ranges::any_of(step.pieces, has_line)) continue;
+    std::string text = source.lines(line, line + 1).front();
+    if (!text.empty() || lines.empty() || !lines.back().empty()) lines.push_back(std::move(text));
+  }
+  while (!lines.empty() && lines.back().empty()) lines.pop_back();
+  return lines;
+}
+
+// The words of one step that no draft has written.
+struct OwnWords {
+  std::string title{};
+  Lines prose{}, blocks{}, questions{};
+  std::set<std::string> kinds{};  // of `blocks`
+};
+
+OwnWords own_words(const Source& source, const SourceStep& step, const Source& draft) {
+  OwnWords own{step.heading.text, prose_of(source, step)};
+  std::set<std::string> drafted;
+  for (const SourceStep& other : draft.steps()) {
+    if (other.heading.text == own.title) own.title.clear();
+    if (prose_of(draft, other) == own.prose) own.prose.clear();
+    for (const Piece& piece : other.pieces) drafted.insert(piece.text);
+  }
+  const std::vector<const Piece*> closing = closing_questions(step);
+  const bool asks = std::ranges::any_of(step.pieces, [&](const Piece& one) {
+    return (one.asks() || std::ranges::contains(closing, &one)) && !drafted.contains(one.text);
+  });
+  for (const Piece& piece : step.pieces) {
+    const bool is_question = piece.asks() || std::ranges::contains(closing, &piece);
+    const bool is_words = piece.fenced && !piece.plays() && piece.info != "goal" &&
+                          piece.info != "focus" && !drafted.contains(piece.text);
+    if (is_question ? !asks : !is_words) continue;
+    Lines& lines = is_question ? own.questions : own.blocks;
+    lines.emplace_back();
+    lines.append_range(source.lines(piece.line, piece.end));
+    if (!is_question) own.kinds.insert(piece.info);
+  }
+  return own;
+}
+
+// Returns the changes that put the prose and the blocks in place of the drafted ones.
+std::vector<Change> with_words(const Source& source, std::size_t step, const OwnWords& own) {
+  std::vector<Change> changes;
+  if (!own.title.empty()) changes.push_back(source.retitled(step, own.title));
+  for (const Piece& piece : source.steps()[step].pieces) {
+    if (piece.fenced ? own.kinds.contains(piece.info) : !own.prose.empty())
+      changes.push_back(source.removal(piece));
+  }
+  const std::vector<const Piece*> closing = closing_questions(source.steps()[step]);
+  const std::size_t line =
+      closing.empty() ? source.end_of_words(step) : source.removal(*closing.front()).line;
+  changes.push_back({line, line, own.prose});
+  changes.back().lines.append_range(own.blocks);
+  return changes;
+}
+
+std::vector<Change> with_questions(const Source& source, std::size_t step, const OwnWords& own) {
+  std::vector<Change> changes;
+  for (const Piece* block : closing_questions(source.steps()[step]))
+    changes.push_back(source.removal(*block));
+  changes.push_back({source.end_of_words(step), source.end_of_words(step), own.questions});
+  return changes;
+}
+
+}  // namespace
+
+// A shorter run has other events, so a step is known by the headline of its decision.
+std::vector<std::string> Document::step_signs() {
+  std::vector<std::string> signs;
+  std::map<std::string, int> seen;
+  for (std::size_t step = 0; step < steps(); ++step) {
+    const Result<Told> told = tell_step(*played_, step, played_->span_of(step));
+    const std::string title = told ? told->title.text() : "";
+    signs.push_back(is_text_slide(*played_, step) ? "" : std::to_string(++seen[title]) + title);
+  }
+  return signs;
+}
+
+Result<std::size_t> Document::keep_words_of(Document& earlier) {
+  RAFT_TRY(check_run());
+  if (earlier.played() == nullptr || earlier.undo_.empty()) return 0;
+  const Source draft(earlier.undo_.front());
+  const Source& old = earlier.source_;
+  const std::vector<std::string> old_signs = earlier.step_signs();
+  std::vector<std::string> signs = step_signs();
+  std::size_t lost = 0;
+  // The run checks each question again, so one that it now contradicts stays behind.
+  const auto attempt = [&](const std::function<Status()>& edit) {
+    bool stays = true;
+    if (!as_one_edit(edit, [&] { return stays = !has_errors(); }) || !stays) ++lost;
+  };
+  RAFT_TRY(as_one_edit([&]() -> Status {
+    if (old.title() != draft.title()) RAFT_TRY(set_title(old.title()));
+    if (old.front().goal != draft.front().goal)
+      RAFT_TRY(change(source_.with_key("goal", as_value(old.front().goal))));
+    std::size_t next = 0;  // the place after the last step that both have
+    for (std::size_t i = 0; i < old_signs.size(); ++i) {
+      OwnWords own = own_words(old, old.steps()[i], draft);
+      const Drafted words = earlier.drafted(i);
+      if (words.title) own.title.clear();
+      if (words.text) own.prose.clear();
+      const bool has_words = !own.title.empty() || !own.prose.empty() || !own.blocks.empty();
+      auto same = std::ranges::find(signs, old_signs[i]);
+      if (old_signs[i].empty()) {
+        RAFT_TRY(add_text_slide(next));
+        same = signs.emplace(signs.begin() + static_cast<std::ptrdiff_t>(next));
+      } else if (same == signs.end()) {
+        lost += std::size_t{has_words} + std::size_t{!own.questions.empty()};
+        continue;
+      }
+      const auto step = static_cast<std::size_t>(same - signs.begin());
+      next = step + 1;
+      if (has_words) attempt([&] { return change(with_words(source_, step, own)); });
+      if (own.questions.empty()) continue;
+      attempt([&] {
+        const std::size_t last = std::max(step, step_after_close_ups(*played_, step) - 1);
+        return change(with_questions(source_, last, own));
+      });
+    }
+    return ok();
+  }));
+  carried_ = undo_.size();
+  return lost;
+}
+
+}  // namespace story
