@@ -113,8 +113,9 @@ std::vector<Decision> stop_around(const ToldRun& run, std::uint64_t event) {
   const Decision* first = event <= reader.end() ? reader.at({event, 0}) : nullptr;
   if (first == nullptr) return stop;
   const sim::Instant at = first->at;
-  const auto round = std::ranges::partition_point(
-      run.facts, [at](const sim::Fact& one) { return one.at < before(at, kOneRound); });
+  const auto round =
+      std::partition_point(run.facts.begin(), run.facts.end(),
+                           [at](const sim::Fact& one) { return one.at < before(at, kOneRound); });
   const std::uint64_t from = round == run.facts.end() ? event : std::min(round->event, event);
   reader.each({from, UINT64_MAX}, {}, [&](const Decision& one) {
     std::erase_if(stop, [&one](const Decision& earlier) { return overtakes(one, earlier); });

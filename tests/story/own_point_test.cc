@@ -73,6 +73,13 @@ TEST(OwnPoint, AMessageLeadsToTheDecisionThatSentIt) {
   EXPECT_FALSE(std::ranges::contains(lines_of(card), "clock n4 1/2"));
 }
 
+TEST(OwnPoint, ALeaderThatStepsDownStaysALeaderInTheShorterRun) {
+  session::Session run = run_of(story::kLostWrite);
+  const auto offer = offer_for(run, *own_point(run, *why::parse_question("term n1")));
+  EXPECT_TRUE(offer->chosen_card().sentence.english().contains("steps down"))
+      << offer->chosen_card().draft.markdown;
+}
+
 TEST(OwnPoint, AValueThatNothingHasSetMakesNoLesson) {
   session::Session run = run_of("tick 1");
   EXPECT_TRUE(own_point(run, *why::parse_question("commit n1"))

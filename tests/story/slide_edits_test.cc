@@ -61,6 +61,8 @@ TEST(SlideEdits, ACloseUpIsSwitchedOffAndOn) {
   EXPECT_EQ(story.steps(), steps - 1);
   ASSERT_TRUE(!story.has_close_up(step) && story.set_close_up(step, true));
   EXPECT_EQ(story.title_of(step + 1), "Inside an append from n3 to n1");
+  ASSERT_TRUE(story.add_text_slide(step + 1));
+  EXPECT_TRUE(story.has_close_up(step));
 }
 
 TEST(DraftingAgain, KeepsTheTeachersWordsWhereTheirStepRemains) {
@@ -90,6 +92,15 @@ TEST(DraftingAgain, KeepsTheTeachersWordsWhereTheirStepRemains) {
   EXPECT_EQ(fresh.question(step_titled(fresh, "Together again"), 0).question, "And now?");
   ASSERT_TRUE(fresh.undo());
   EXPECT_EQ(fresh.text(), drafted_text);
+}
+
+TEST(DraftingAgain, KeepsAListBelowADraftedParagraph) {
+  const session::Session run = run_of(story::kLostWrite);
+  Document old = drafted(run), fresh = drafted(run);
+  std::string text = old.text();
+  ASSERT_TRUE(old.set_text(text.insert(text.find("```raft notes"), "- my item\n\n")));
+  EXPECT_EQ(*fresh.keep_words_of(old), 0U);
+  EXPECT_TRUE(fresh.text().contains("- my item"));
 }
 
 TEST(DraftingAgain, AQuestionNeverRemovesTheTeachersSentence) {

@@ -315,6 +315,14 @@ TEST_F(StoryMode, AnAnswerAndAMessageMakeALesson) {
   press({"mode:Watch"});
   Request(why::Question{why::Asks::kCommit, {1}}).deliver(h.app());
   EXPECT_EQ(drafted_title(), "Where does n1's commit index come from?");
+  telling.file().keep_in(folder);
+  press({"points.draft", "story.step_title"});
+  h.replace("Mine");
+  press({"story.try", "button.view.story", "story.draft"});
+  h.settle();
+  press({"points.draft", "dialog.discard"});
+  EXPECT_EQ(document().title(), "Where does n1's commit index come from?");
+  EXPECT_EQ(document().title_of(0), "Mine");
 }
 
 TEST_F(StoryMode, TryingAndRecordingAgainReturnToTheStory) {

@@ -35,7 +35,9 @@ void add_input(const Stage& stage, const Decision& decision, picture::Content& c
     return one.from == letter.from.node && one.to == letter.to.node &&
            one.kind != picture::MessageKind::kDot;
   };
-  if (end == nullptr || std::ranges::any_of(content.messages, is_on_its_link)) return;
+  if (end == nullptr ||
+      std::any_of(content.messages.begin(), content.messages.end(), is_on_its_link))
+    return;
   picture::Message input = arrived_message(*end);
   if (end->kind == sim::FactKind::kDrop) {
     input.passage = picture::Passage::kLost;

@@ -8,8 +8,8 @@
 namespace decisions {
 
 inline bool has_written(const Decision& decision, Kinds any) {
-  return std::ranges::any_of(decision.writes,
-                             [any](const Write& write) { return any.has_any(write.value.kind); });
+  return std::any_of(decision.writes.begin(), decision.writes.end(),
+                     [any](const Write& write) { return any.has_any(write.value.kind); });
 }
 inline bool takes_role(const Decision& decision, raft::Role role) {
   const Write* write = decision.write_of(ValueKind::kRole);

@@ -386,7 +386,8 @@ Outline outline_for_class(const Played& played, std::size_t first_step,
 }
 
 Result<Outline> with_steps(Outline outline, std::size_t first, std::size_t last) {
-  const std::size_t all = std::ranges::max(outline.scenes, {}, &Scene::step).step + 1;
+  std::size_t all = 0;
+  for (const Scene& scene : outline.scenes) all = std::max(all, scene.step + 1);
   Span before;
   std::erase_if(outline.scenes, [&](const Scene& scene) {
     if (scene.step + 1 < first && scene.kind != SceneKind::kAnswer) before.to = scene.at;

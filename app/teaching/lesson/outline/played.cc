@@ -49,7 +49,9 @@ std::vector<Breach> breaches_in(session::Session& session) {
     wrong.violation.at = *request.returned;
     wrong.violation.event = request.return_event;
   }
-  std::ranges::stable_sort(found, {}, [](const Breach& one) { return one.violation.event; });
+  std::stable_sort(found.begin(), found.end(), [](const Breach& one, const Breach& other) {
+    return one.violation.event < other.violation.event;
+  });
   return found;
 }
 

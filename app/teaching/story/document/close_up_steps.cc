@@ -9,6 +9,17 @@
 #include "app/teaching/story/document/document.h"
 
 namespace story {
+namespace {
+
+// Slides of text may stand between a step and its close-up.
+std::optional<std::size_t> close_up_after(const Played& played, std::size_t step) {
+  while (++step < played.parts.size() && is_text_slide(played, step)) {
+  }
+  return step < played.parts.size() && close_look_of(played, step) ? std::optional(step)
+                                                                   : std::nullopt;
+}
+
+}  // namespace
 
 std::optional<CloseLook> close_look_of(const Played& played, std::size_t step) {
   const lesson::Step& own = played.lesson.steps[step];
@@ -84,9 +95,9 @@ Status Document::add_close_up(std::size_t step, const sim::Position& at, const C
     if (step + 1 < steps() && close_look_of(*played_, step + 1) && focus_of(step + 1) == told.focus)
       return ok();
     Lines lines = {"", "## " + as_markdown(told.title.text()), "", "```focus", told.focus, "```"};
-    lines.append_range(paragraph_lines(told.text().text()));
+    append(lines, paragraph_lines(told.text().text()));
     if (!told.notes.empty())
-      lines.append_range(Lines{"", "```raft notes", as_markdown(told.notes.text()), "```"});
+      append(lines, Lines{"", "```raft notes", as_markdown(told.notes.text()), "```"});
     return add_step_after(step, std::move(lines));
   });
 }
@@ -97,7 +108,7 @@ Status Document::add_step_after(std::size_t step, Lines lines) {
   for (const Piece* block : closing_questions(source_.steps()[step])) {
     changes.push_back(source_.removal(*block));
     lines.emplace_back();
-    lines.append_range(source_.lines(block->line, block->end));
+    append(lines, source_.lines(block->line, block->end));
   }
   const std::size_t end = source_.end_of_words(step);
   changes.push_back({end, end, std::move(lines)});
@@ -108,7 +119,8 @@ Status Document::add_text_slide(std::size_t place) {
   RAFT_TRY(check_run());
   // A question that moves here keeps its picture.
   std::string focus = place == 0 ? "" : focus_of(step_before_close_ups(*played_, place - 1));
-  if (!focus.contains("show text")) focus += focus.empty() ? "show text" : ", show text";
+  if (focus.find("show text") == std::string::npos)
+    focus += focus.empty() ? "show text" : ", show text";
   Lines lines = {"## " + as_markdown(words::tr("New slide")), "", "```focus", focus, "```"};
   lines.emplace(place == 0 ? lines.end() : lines.begin());
   if (place > 0) return add_step_after(place - 1, std::move(lines));
@@ -117,20 +129,21 @@ Status Document::add_text_slide(std::size_t place) {
 }
 
 bool Document::has_close_up(std::size_t step) const {
-  return played() != nullptr && step + 1 < steps() && close_look_of(*played_, step + 1);
+  return played() != nullptr && close_up_after(*played_, step).has_value();
 }
 
 Status Document::set_close_up(std::size_t step, bool on) {
   RAFT_TRY(check_run());
   if (on == has_close_up(step)) return ok();
-  if (!on) return remove(step + 1);
+  if (!on) return remove(*close_up_after(*played_, step));
   const Span span = played_->span_of(step);
   RAFT_TRY_ASSIGN(const Told told, tell(*played_, span, decision_of_step(*played_, step)));
   const std::vector<Decided> all = decided_in(*played_, span, [&told](const Decided& one) {
     return one.id.event == told.event && !is_loss(one);
   });
-  const auto look =
-      all.empty() ? std::nullopt : look_into(std::ranges::max(all, {}, &Decided::rank));
+  const auto look = all.empty()
+                        ? std::nullopt
+                        : look_into(*std::max_element(all.begin(), all.end(), has_lower_rank));
   if (!look) return refused(words::tr("A close-up would have nothing to show here."));
   return add_close_up(step, span.to, *look);
 }

@@ -21,11 +21,6 @@ namespace {
 
 using words::tr;
 
-template <class Element>
-void append(std::vector<Element>& to, const std::vector<Element>& more) {
-  to.insert(to.end(), more.begin(), more.end());
-}
-
 // Returns the part of the run that the block plays. None if it plays nothing.
 std::optional<Span> span_of(const Played& played, const Piece& block) {
   const auto first = played.statements.upper_bound(block.line);

@@ -13,10 +13,12 @@ namespace {
 Lines prose_of(const Source& source, const SourceStep& step) {
   Lines lines;
   for (std::size_t line = step.heading.end; line < step.end; ++line) {
-    const auto has_line = [line](const Piece& one) {
-      return one.fenced && one.line <= line && line < one.end;
+    // A task stays behind, and so does the sentence that asks for it.
+    const auto has_line = [&](const Piece& one) {
+      const bool asks_for_task = &one != &step.pieces.back() && (&one + 1)->info == "raft do";
+      return (one.fenced || asks_for_task) && one.line <= line && line < one.end;
     };
-    if (std::ranges::any_of(step.pieces, has_line)) continue;
+    if (std::any_of(step.pieces.begin(), step.pieces.end(), has_line)) continue;
     std::string text = source.lines(line, line + 1).front();
     if (!text.empty() || lines.empty() || !lines.back().empty()) lines.push_back(std::move(text));
   }
@@ -40,17 +42,20 @@ OwnWords own_words(const Source& source, const SourceStep& step, const Source& d
     for (const Piece& piece : other.pieces) drafted.insert(piece.text);
   }
   const std::vector<const Piece*> closing = closing_questions(step);
-  const bool asks = std::ranges::any_of(step.pieces, [&](const Piece& one) {
-    return (one.asks() || std::ranges::contains(closing, &one)) && !drafted.contains(one.text);
+  const auto closes = [&closing](const Piece& one) {
+    return std::count(closing.begin(), closing.end(), &one) > 0;
+  };
+  const bool asks = std::any_of(step.pieces.begin(), step.pieces.end(), [&](const Piece& one) {
+    return (one.asks() || closes(one)) && !drafted.contains(one.text);
   });
   for (const Piece& piece : step.pieces) {
-    const bool is_question = piece.asks() || std::ranges::contains(closing, &piece);
+    const bool is_question = piece.asks() || closes(piece);
     const bool is_words = piece.fenced && !piece.plays() && piece.info != "goal" &&
                           piece.info != "focus" && !drafted.contains(piece.text);
     if (is_question ? !asks : !is_words) continue;
     Lines& lines = is_question ? own.questions : own.blocks;
     lines.emplace_back();
-    lines.append_range(source.lines(piece.line, piece.end));
+    append(lines, source.lines(piece.line, piece.end));
     if (!is_question) own.kinds.insert(piece.info);
   }
   return own;
@@ -68,7 +73,7 @@ std::vector<Change> with_words(const Source& source, std::size_t step, const Own
   const std::size_t line =
       closing.empty() ? source.end_of_words(step) : source.removal(*closing.front()).line;
   changes.push_back({line, line, own.prose});
-  changes.back().lines.append_range(own.blocks);
+  append(changes.back().lines, own.blocks);
   return changes;
 }
 
@@ -84,12 +89,17 @@ std::vector<Change> with_questions(const Source& source, std::size_t step, const
 
 // A shorter run has other events, so a step is known by the headline of its decision.
 std::vector<std::string> Document::step_signs() {
-  std::vector<std::string> signs;
+  std::vector<std::string> signs, titles;
   std::map<std::string, int> seen;
   for (std::size_t step = 0; step < steps(); ++step) {
     const Result<Told> told = tell_step(*played_, step, played_->span_of(step));
     const std::string title = told ? told->title.text() : "";
+    titles.push_back(title);
     signs.push_back(is_text_slide(*played_, step) ? "" : std::to_string(++seen[title]) + title);
+  }
+  // If one draft has a headline more often, nobody knows which of these steps are the same.
+  for (std::size_t step = 0; step < steps(); ++step) {
+    if (!signs[step].empty()) signs[step] += std::to_string(seen[titles[step]]);
   }
   return signs;
 }
@@ -116,9 +126,10 @@ Result<std::size_t> Document::keep_words_of(Document& earlier) {
       OwnWords own = own_words(old, old.steps()[i], draft);
       const Drafted words = earlier.drafted(i);
       if (words.title) own.title.clear();
-      if (words.text) own.prose.clear();
+      if (words.text && own.prose == paragraph_lines(earlier.text_of(i))) own.prose.clear();
+      if (earlier.find_block(i, "goal") != nullptr) ++lost;
       const bool has_words = !own.title.empty() || !own.prose.empty() || !own.blocks.empty();
-      auto same = std::ranges::find(signs, old_signs[i]);
+      auto same = std::find(signs.begin(), signs.end(), old_signs[i]);
       if (old_signs[i].empty()) {
         RAFT_TRY(add_text_slide(next));
         same = signs.emplace(signs.begin() + static_cast<std::ptrdiff_t>(next));
@@ -128,6 +139,9 @@ Result<std::size_t> Document::keep_words_of(Document& earlier) {
       }
       const auto step = static_cast<std::size_t>(same - signs.begin());
       next = step + 1;
+      if (const std::string focus = earlier.focus_of(i);
+          !old_signs[i].empty() && focus.ends_with("show ring"))
+        RAFT_TRY(set_ring(step, true));
       if (has_words) attempt([&] { return change(with_words(source_, step, own)); });
       if (own.questions.empty()) continue;
       attempt([&] {

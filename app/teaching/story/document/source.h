@@ -14,6 +14,11 @@ namespace story {
 
 using Lines = std::vector<std::string>;
 
+template <class Element>
+void append(std::vector<Element>& to, const std::vector<Element>& more) {
+  to.insert(to.end(), more.begin(), more.end());
+}
+
 // Returns a user's text as one line of Markdown that shows exactly this text.
 std::string as_markdown(std::string_view text);
 // Returns a paragraph for each line of the text that is not empty, each after an empty line.

@@ -4,7 +4,6 @@
 #include <filesystem>
 #include <memory>
 #include <optional>
-#include <ranges>
 #include <set>
 
 #include "app/simulation/session/bookmark_name.h"
@@ -96,7 +95,7 @@ class Drafter {
                                                             : played_.breaches.front().at();
     if (is_before(after_, climax) && step_that_has(steps_, climax) == 0) step_ending({});
     for (const session::Mark& mark : marks) add_mark(mark);
-    return plot_.chosen ? ok() : add_ending();
+    return plot_.chosen && !steps_.empty() ? ok() : add_ending();
   }
 
   // Does the next part of the work that follows plan(). Returns true after the last one.
@@ -151,7 +150,9 @@ class Drafter {
     // A question needs the cluster in sight, and a close-up could answer one about the present.
     if (!asked.empty() && (look->message == 0 || !asked.front().decided_by.empty())) return ok();
     RAFT_TRY_ASSIGN(const Told told, tell_close_up(played_, steps_[host].end, *look));
-    if (told.title.empty() || std::ranges::contains(steps_, told.focus, &DraftStep::focus))
+    if (told.title.empty() ||
+        std::any_of(steps_.begin(), steps_.end(),
+                    [&told](const DraftStep& one) { return one.focus == told.focus; }))
       return ok();
     DraftStep step{.end = steps_[host].end,
                    .title = told.title,
@@ -172,6 +173,11 @@ class Drafter {
     std::vector<Span> spans(steps_.size());
     for (std::size_t i = 0; i < steps_.size(); ++i) spans[i] = span_of(i);
     for (const Point& point : plot_.points) {
+      // Only the teacher knows what to ask about a point of their own.
+      if (point.own) {
+        answered_.emplace_back();
+        continue;
+      }
       RAFT_TRY_ASSIGN(const auto early, turn_question_of(played_, point, spans));
       RAFT_TRY_ASSIGN(const auto main,
                       main_question_of(played_, point, spans, step_that_has(steps_, point.seen)));
@@ -202,8 +208,9 @@ class Drafter {
   bool skips_news(std::size_t step) const {
     const Span skipped{span_of(step).from, shown_span(step).from};
     if (!plot_.chosen) return skipped.from != skipped.to;
-    return std::ranges::any_of(turns_in(played_, skipped),
-                               [](const Decided& one) { return one.command || is_victory(one); });
+    const std::vector<Decided> turns = turns_in(played_, skipped);
+    return std::any_of(turns.begin(), turns.end(),
+                       [](const Decided& one) { return one.command || is_victory(one); });
   }
 
   Span span_of(std::size_t step) const {
@@ -233,7 +240,7 @@ class Drafter {
   // before it, or move that step's end. A link keeps its end, at which its messages fly.
   DraftStep& step_for(const session::Mark& mark, bool is_named) {
     constexpr sim::Duration kSoon{8000};
-    const auto last = std::ranges::find_if(steps_ | std::views::reverse, [&](const DraftStep& one) {
+    const auto last = std::find_if(steps_.rbegin(), steps_.rend(), [&](const DraftStep& one) {
       return !is_before(mark.at, one.end) || (one.event != 0 && one.event <= mark.at.events);
     });
     if (last == steps_.rend() || is_marked(*last) || last->end == after_ ||
@@ -301,8 +308,9 @@ class Drafter {
 
   // The answer to a question about a stale read is worked out from the stores.
   bool asks_about_a_store(std::size_t step) const {
-    return step + 1 < steps_.size() && !steps_[step].questions.empty() &&
-           std::ranges::any_of(breaches_in(played_, span_of(step + 1)), &Breach::newer);
+    if (step + 1 == steps_.size() || steps_[step].questions.empty()) return false;
+    const std::vector<const Breach*> next = breaches_in(played_, span_of(step + 1));
+    return std::any_of(next.begin(), next.end(), [](const Breach* one) { return one->newer != 0; });
   }
 
   // Returns the command that is given at once after this moment.
@@ -338,7 +346,10 @@ class Drafter {
       if (std::exchange(has_rule, true)) {
         told.notes = then(then(told.notes, as_sentence(words.moral)), words.because);
       } else if (words.moral.empty() && is_plain) {
-        if (!words.because.empty()) told.reason = words.because;
+        // The answer's sentence names the command behind the decision.
+        if (words.sentence.text() != as_sentence(told.title).text())
+          told.deeds = then(told.deeds, words.sentence);
+        told.notes = then(told.notes, words.because);
       } else {
         const bool has_breach = !breaches_in(played_, shown_span(index)).empty();
         const bool is_commanded = played_.session.command_at(told.event) != nullptr;

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <ranges>
 #include <set>
 #include <utility>
 
@@ -70,6 +69,11 @@ class Planner {
   Result<Plan> plan() && {
     RAFT_TRY(move_session(played_.session, played_.end));
     requests_ = played_.session.view().requests;
+    for (const sim::RequestView& one : requests_) {
+      if (one.request.operation == sim::Operation::kPut && one.outcome == sim::Outcome::kOk &&
+          *one.returned - one.called <= kAnswerTime)
+        smooth_writes_.insert({one.call_event, one.return_event});
+    }
     add_turns();
     for (const Breach& breach : played_.breaches) {
       if (!plot_.chosen || &breach == &played_.breaches.front()) add_moment(breach.at());
@@ -165,14 +169,16 @@ class Planner {
       if (stop.need == Need::kKey) end = event;
     }
     bool has_later_leader = false;
-    for (auto& [event, stop] : stops_ | std::views::reverse) {
+    for (auto latest = stops_.rbegin(); latest != stops_.rend(); ++latest) {
+      auto& [event, stop] = *latest;
       const bool is_late = event > end && !stop.is([this](const Decided& one) {
         return ends_request(one) && requests_[one.request - 1].outcome == sim::Outcome::kOk;
       });
       const bool is_outdated =
           has_later_leader && !stop.is_link &&
           (stop.is(decisions::is_victory) || stop.is(decisions::is_resignation));
-      if (is_late || is_outdated || std::ranges::contains(options_.by_chance, event))
+      if (is_late || is_outdated ||
+          std::count(options_.by_chance.begin(), options_.by_chance.end(), event) > 0)
         stop.need = Need::kNone;
       has_later_leader = stop.is(decisions::is_victory) ||
                          (has_later_leader && stop.need != Need::kKey && !stop.is_link);
@@ -197,16 +203,6 @@ class Planner {
            });
   }
 
-  bool is_smooth_write(const Stop& stop) const {
-    const auto request =
-        std::ranges::find_if(requests_ | std::views::reverse, [&](const auto& one) {
-          return one.call_event == stop.at.events || one.return_event == stop.at.events;
-        });
-    return request != requests_.rend() && request->request.operation == sim::Operation::kPut &&
-           request->outcome == sim::Outcome::kOk &&
-           *request->returned - request->called <= kAnswerTime;
-  }
-
   // A command shares its slide with the others of its moment, and with its effect.
   bool joins(const Group& group, const Stop& next) const {
     constexpr std::size_t kMostStops = 6;
@@ -223,7 +219,8 @@ class Planner {
              pause <= kAtOnce;
     if (command == nullptr) {
       return later != nullptr && !last.is_link && last.is(decisions::ends_request) &&
-             group.size() < kMostStops && is_smooth_write(last) && is_smooth_write(next);
+             group.size() < kMostStops && smooth_writes_.contains(last.at.events) &&
+             smooth_writes_.contains(next.at.events);
     }
     if (later != nullptr && command->index() == later->index())
       return pause.millis == 0 || (group.size() < kMostStops && (pause <= kWait || plot_.chosen));
@@ -258,8 +255,10 @@ class Planner {
     const auto weight = [&](std::size_t from) {
       return sums[from + kKept] - sums[from + (from > 0)];
     };
-    const std::size_t first =
-        std::ranges::max(std::views::iota(std::size_t{0}, groups.size() - kKept + 1), {}, weight);
+    std::size_t first = 0;
+    for (std::size_t from = 1; from + kKept <= groups.size(); ++from) {
+      if (weight(from) > weight(first)) first = from;
+    }
     const sim::Position start = groups[first].front()->at;
     plan_.shown = {first == 0 ? sim::Position{} : sim::Position{start.at, start.events - 1},
                    groups[first + kKept - 1].back()->at};
@@ -276,7 +275,8 @@ class Planner {
     const sim::Position limit =
         next != nullptr ? sim::Position{next->at.at, next->at.events - 1} : played_.end;
     DraftStep step{.event = shown.decided ? shown.at.events : 0,
-                   .is_link = std::ranges::any_of(group, &Stop::is_link)};
+                   .is_link = std::any_of(group.begin(), group.end(),
+                                          [](const Stop* one) { return one->is_link; })};
     RAFT_TRY(move_session(session, last.at));
     if (shown.command() != nullptr && sim::is_one_of<sim::Request>(*shown.command())) {
       step.event = 0;
@@ -315,6 +315,7 @@ class Planner {
   sim::Requests requests_;                          // at the end of the run
   std::map<std::uint64_t, Stop> stops_;             // by event
   std::map<std::uint64_t, sim::Position> dropped_;  // likewise
+  std::set<std::uint64_t> smooth_writes_;  // the calls and answers of puts that succeed at once
   Plan plan_;
 };
 

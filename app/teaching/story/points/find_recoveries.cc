@@ -130,16 +130,17 @@ void find_restart(Watch& watch) {
       memory.lost_disks.contains(fact.node))
     return;
   const sim::NodeView& node = watch.node(fact.node);
-  const auto crash = std::ranges::find_last_if(watch.session().milestones(), [&](const auto& one) {
+  const std::vector<session::Milestone>& all = watch.session().milestones();
+  const auto crash = std::find_if(all.rbegin(), all.rend(), [&](const auto& one) {
     return one.kind == session::MilestoneKind::kCrash && one.node == node.id;
   });
-  if (crash.empty() || crash.front().at == watch.now() || !analysis::is_up(node) || node.damage)
+  if (crash == all.rend() || crash->at == watch.now() || !analysis::is_up(node) || node.damage)
     return;
   const LoggedWrite* write = memory.last_write_up_to(node.last);
   Sighting& restart = watch.add({.kind = kRestart,
                                  .node = node.id,
                                  .fault = PointFault::kCrash,
-                                 .begins = crash.front().at,
+                                 .begins = crash->at,
                                  .term = fact.term},
                                 Intention::kRoutine);
   if (write != nullptr && has_stored(watch.view(), node.id, write->id)) restart.is_about(write);

@@ -11,6 +11,11 @@
 namespace story {
 namespace {
 
+auto own_among(const std::vector<Point>& points) {
+  return std::find_if(points.begin(), points.end(),
+                      [](const Point& one) { return one.kind == PointKind::kOwn; });
+}
+
 using experiment::Replay;
 using experiment::Seen;
 
@@ -21,12 +26,10 @@ class PointOutcome : public experiment::Outcome {
   PointOutcome(std::vector<Point> wanted, Likeness likeness, std::vector<Point>* found)
       : wanted_(std::move(wanted)), likeness_(likeness), found_(found) {}
 
-  bool reads_decisions() const override {
-    return std::ranges::contains(wanted_, PointKind::kOwn, &Point::kind);
-  }
+  bool reads_decisions() const override { return own_among(wanted_) != wanted_.end(); }
   void begin(const Replay&) override {
     own_.reset();
-    const auto own = std::ranges::find(wanted_, PointKind::kOwn, &Point::kind);
+    const auto own = own_among(wanted_);
     if (own != wanted_.end()) own_.emplace(*own, likeness_);
     watch_ = std::make_unique<points::Watch>();
     met_.assign(wanted_.size(), nullptr);

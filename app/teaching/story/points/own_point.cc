@@ -14,12 +14,11 @@
 namespace story {
 namespace {
 
-using decisions::Decision;
 using why::Asks;
 using words::Phrase;
 
-OwnPoint::Sign sign_of(const Decision& decision, const sim::ClusterView& view) {
-  OwnPoint::Sign sign{decision.rule, decision.answer, decision.who.node};
+OwnPoint::Sign sign_of(const decisions::Decision& decision, const sim::ClusterView& view) {
+  OwnPoint::Sign sign{decision.rule, decision.answer, decision.who.node, decision.seen.role};
   if (decision.command != nullptr) {
     sim::Command command = *decision.command;
     if (sim::message_named_by(command) == nullptr) sign.about = scenario::print(command);
@@ -56,7 +55,7 @@ std::string subject_of(const why::Question& question, const why::Past& past,
   return anywhere ? words::entry_label(*anywhere) : "";
 }
 
-why::Question about_decision(const Decision& decision) {
+why::Question about_decision(const decisions::Decision& decision) {
   return {.asks = Asks::kDecision, .event = decision.id.event, .number = decision.id.number};
 }
 
@@ -92,10 +91,13 @@ Result<Point> own_point(session::Session& session, const why::Question& question
   // The last decision could also come by itself, but the teacher has seen a command cause it.
   own.shape += links.back().command.substr(0, links.back().command.find(' '));
   if (!is_missing) {
-    const Decision* last = reader.at({links.back().question.event, links.back().question.number});
+    const decisions::Decision* last =
+        reader.at({links.back().question.event, links.back().question.number});
     if (question.asks == Asks::kDecision) last = reader.at({question.event, question.number});
-    if (const auto heard = past.last_write({why::ValueKind::kAnswer, 0, question.request}))
-      last = heard.by;
+    if (question.request != 0) {
+      if (const auto heard = past.last_write({why::ValueKind::kAnswer, 0, question.request}))
+        last = heard.by;
+    }
     own.last = sign_of(*last, view);
     own.wait = last->at - std::min(commanded, last->at);
     point.seen = last->position();
@@ -156,7 +158,7 @@ why::Question question_of(const Point& point, const session::Session& run) {
 why::Question about_event(const session::Session& run, std::uint64_t event) {
   why::Question question{.asks = Asks::kDecision, .event = event};
   decisions::Rank best{};
-  run.decisions().each(decisions::only(event), {}, [&](const Decision& one) {
+  run.decisions().each(decisions::only(event), {}, [&](const decisions::Decision& one) {
     if (std::exchange(best, std::max(best, one.rank())) < one.rank())
       question = about_decision(one);
   });
@@ -184,10 +186,11 @@ std::optional<why::Question> OwnWatch::question_now(session::Session& session) {
   const sim::Position now = session.position();
   if (own.last) {
     if (session.decided() == nullptr) return std::nullopt;
-    const std::vector<Decision>& decided = session.decided()->decisions;
-    const auto last = std::ranges::find_if(decided, [&](const Decision& one) {
-      return one.rule == own.last->rule && is_same(sign_of(one, session.view()), *own.last);
-    });
+    const std::vector<decisions::Decision>& decided = session.decided()->decisions;
+    const auto last =
+        std::find_if(decided.begin(), decided.end(), [&](const decisions::Decision& one) {
+          return one.rule == own.last->rule && is_same(sign_of(one, session.view()), *own.last);
+        });
     if (last == decided.end()) return std::nullopt;
     if (question.asks == Asks::kDecision) return about_decision(*last);
   } else {
@@ -218,7 +221,7 @@ std::optional<why::Question> OwnWatch::question_now(session::Session& session) {
 
 bool OwnWatch::is_same(const OwnPoint::Sign& one, const OwnPoint::Sign& other) const {
   return one.rule == other.rule && one.answer == other.answer &&
-         (other.about.empty() || one.about == other.about) &&
+         (other.about.empty() || one.about == other.about) && one.role == other.role &&
          (one.node == other.node || likeness_ != Likeness::kSameNodes);
 }
 
@@ -230,9 +233,10 @@ bool OwnWatch::is_same(const OwnPoint& found) const {
     return false;
   if (likeness_ == Likeness::kSameOutcome) return true;
   const auto recurs = [&](const OwnPoint::Sign& sign) {
-    return std::ranges::any_of(found.deciding, [&](const auto& one) { return is_same(one, sign); });
+    return std::any_of(found.deciding.begin(), found.deciding.end(),
+                       [&](const auto& one) { return is_same(one, sign); });
   };
-  return std::ranges::all_of(wanted.deciding, recurs) &&
+  return std::all_of(wanted.deciding.begin(), wanted.deciding.end(), recurs) &&
          (wanted.wait <= kUsualWait || 2 * found.wait.millis >= wanted.wait.millis);
 }
 

@@ -18,6 +18,7 @@ struct OwnPoint {
     decisions::AnyRule rule;
     bool answer = true;
     raft::NodeId node{};
+    raft::Role role{};    // of that node, before the decision
     std::string about{};  // its command, its request or its entry
     bool operator==(const Sign&) const = default;
   };

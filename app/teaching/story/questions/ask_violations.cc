@@ -39,9 +39,9 @@ Phrase promise_words(Property property) {
 }
 
 bool breaks(const Played& played, const Span& span, Property property) {
-  return std::ranges::any_of(breaches_in(played, span), [property](const Breach* one) {
-    return one->violation.property == property;
-  });
+  const std::vector<const Breach*> all = breaches_in(played, span);
+  return std::any_of(all.begin(), all.end(),
+                     [property](const Breach* one) { return one->violation.property == property; });
 }
 
 Choice value_choice(const sim::RequestView& read, const std::optional<std::string>& value,
@@ -148,9 +148,11 @@ void ask_about_a_violation(Asker& asker) {
   const Played& played = passage.played;
   const std::vector<const Breach*> all = breaches_in(played, passage.span);
   if (all.empty()) return;
-  const auto chosen = std::ranges::find_if(all, [&played](const Breach* one) {
+  const auto chosen = std::find_if(all.begin(), all.end(), [&played](const Breach* one) {
     return played.plot != nullptr && played.plot->chosen &&
-           std::ranges::contains(played.plot->points, one->violation.property, &Point::property);
+           std::any_of(
+               played.plot->points.begin(), played.plot->points.end(),
+               [one](const Point& point) { return point.property == one->violation.property; });
   });
   const Breach& breach = chosen != all.end() ? **chosen : *all.front();
   const bool first = chosen != all.end() || &breach == &played.breaches.front();

@@ -30,7 +30,8 @@ Phrase entry_name(const Passage& passage, const raft::Entry& entry) {
     return phrase("entry {1} of term {2}", entry.index, entry.term);
   const std::string label = shortened(words::entry_label(entry));
   const auto has_twin = [&](const Decided& one) {
-    return is_append(one) && std::ranges::any_of(one.entries, [&](const raft::EntryPtr& other) {
+    return is_append(one) &&
+           std::any_of(one.entries.begin(), one.entries.end(), [&](const raft::EntryPtr& other) {
              return other && *other != entry && shortened(words::entry_label(*other)) == label;
            });
   };
@@ -97,7 +98,7 @@ void ask_about_an_old_majority(Asker& asker) {
   const Moment& now = passage.before;
   if (now.majority == 0 || now.leaders().empty()) return;
   const sim::NodeView& leader = *now.leaders().back();
-  const auto open = std::ranges::find_if(now.open, [&](const OpenEntry& one) {
+  const auto open = std::find_if(now.open.begin(), now.open.end(), [&](const OpenEntry& one) {
     const auto removes_it = [&one](const Decided& later) {
       return is_removal(later) && later.seen.fresh <= one.entry->index;
     };

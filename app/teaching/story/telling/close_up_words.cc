@@ -1,7 +1,6 @@
 #include "app/teaching/story/telling/close_up_words.h"
 
 #include <algorithm>
-#include <ranges>
 
 #include "app/simulation/decisions/words.h"
 #include "app/simulation/teller/narrate.h"
@@ -39,7 +38,7 @@ Result<Told> tell_close_up(Played& played, const sim::Position& at, const CloseL
                 .focus = "node " + raft::node_name(look.node) + ", panel disk"};
   }
   const std::deque<sim::Fact>& facts = played.session.facts();
-  const auto sent = std::ranges::find_if(facts, [&look](const sim::Fact& fact) {
+  const auto sent = std::find_if(facts.begin(), facts.end(), [&look](const sim::Fact& fact) {
     return fact.message == look.message && fact.from.node != raft::kNoNode &&
            fact.to.node != raft::kNoNode;
   });
@@ -55,9 +54,11 @@ Result<Told> tell_close_up(Played& played, const sim::Position& at, const CloseL
       });
   if (effects.empty()) return told;
   const decisions::Rank least =
-      std::min(decisions::Rank::kStep, std::ranges::max(effects, {}, &Decided::rank).rank());
+      std::min(decisions::Rank::kStep,
+               std::max_element(effects.begin(), effects.end(), has_lower_rank)->rank());
   std::erase_if(effects, [least](const Decided& one) { return one.rank() < least; });
-  for (const Decided& effect : effects | std::views::take(2))
+  if (effects.size() > 2) effects.erase(effects.begin() + 2, effects.end());
+  for (const Decided& effect : effects)
     told.reason = then(told.reason, as_sentence(decisions::clause_of(effect)));
   told.notes =
       phrase("This close-up looks back at tick {1}. Read the message first, and then the checks.",

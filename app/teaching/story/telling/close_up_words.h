@@ -13,6 +13,9 @@ struct CloseLook {
   raft::NodeId node{};
 };
 
+inline bool has_lower_rank(const Decided& one, const Decided& other) {
+  return one.rank() < other.rank();
+}
 // Returns what a close-up of this decision opens: its message, or else its node. Nullopt for a
 // command and for a client.
 std::optional<CloseLook> look_into(const Decided& decided);

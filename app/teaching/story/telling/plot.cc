@@ -14,7 +14,9 @@ Result<const Plot*> plot_of(Played& played, const std::vector<Point>& chosen,
                             const session::Progress& progress, BlameSearches* later) {
   if (played.plot != nullptr) return played.plot.get();
   Plot plot{.points = chosen, .chosen = !chosen.empty()};
-  std::ranges::stable_sort(plot.points, {}, [](const Point& one) { return one.seen.events; });
+  std::stable_sort(
+      plot.points.begin(), plot.points.end(),
+      [](const Point& one, const Point& other) { return one.seen.events < other.seen.events; });
   if (!plot.chosen) {
     PointScan scan(played.session.recording(), played.end);
     RAFT_TRY_ASSIGN(const bool whole,

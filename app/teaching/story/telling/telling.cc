@@ -1,7 +1,6 @@
 #include "app/teaching/story/telling/telling.h"
 
 #include <algorithm>
-#include <ranges>
 #include <utility>
 
 #include "app/explaining/explain/situation.h"
@@ -9,6 +8,7 @@
 #include "app/presenting/for_class/content.h"
 #include "app/presenting/news.h"
 #include "app/presenting/stops.h"
+#include "app/simulation/analysis/nodes.h"
 #include "app/simulation/decisions/words.h"
 #include "app/simulation/teller/requests.h"
 #include "app/simulation/teller/rule_behind.h"
@@ -42,8 +42,8 @@ presenting::News latest_news(Played& played, const Span& span) {
   if (!stop.empty() && span.has(stop.back().position()) &&
       (all.empty() || all.back().id < stop.back().id))
     all.push_back(stop.back());
-  for (const Decided& one : all | std::views::reverse | std::views::take(kMostTried)) {
-    presenting::News news = presenting::news_of_event(run, one.id.event);
+  for (std::size_t back = 1; back <= std::min(all.size(), kMostTried); ++back) {
+    presenting::News news = presenting::news_of_event(run, all[all.size() - back].id.event);
     if (news.told.event != 0) return news;
   }
   return {};
@@ -82,6 +82,12 @@ void tell_news(const presenting::News& news, const sim::ClusterView& view, bool 
   told.title = news.told.what.capitalised();
   const bool is_fault = news.change >= decisions::Weight::kDiskFault && is_commanded;
   if (!is_fault) told.reason = as_sentence(news.told.why);
+  // The wall says only that a node crashes, and the decision also says which entries it loses.
+  if (const Phrase whole = decisions::clause_of(decided).capitalised();
+      is_fault && news.nodes.size() == 1 && whole.text() != told.title.text() &&
+      has_written(decided, decisions::ValueKind::kLog))
+    told.reason = as_sentence(whole);
+
   const explain::Headline said = standing_of(view, false);
   const bool is_told = said.topic == HeadlineTopic::kElection || said.topic == HeadlineTopic::kCalm;
   if (!is_told && (is_commanded || said.topic < HeadlineTopic::kRequest)) {
@@ -97,7 +103,8 @@ void tell_news(const presenting::News& news, const sim::ClusterView& view, bool 
 Phrase cause_of_answer(Played& played, std::uint64_t request) {
   const auto answer = why::answer(played.session, {.asks = why::Asks::kAnswer, .request = request});
   if (!answer) return {};
-  const auto link = std::ranges::find(answer->chain.links, true, &why::Link::decides);
+  const auto link = std::find_if(answer->chain.links.begin(), answer->chain.links.end(),
+                                 [](const why::Link& one) { return one.decides; });
   if (link == answer->chain.links.end()) return {};
   decisions::Reader reader = played.session.decisions();
   return as_sentence(
@@ -126,9 +133,9 @@ void tell_breach(Played& played, const Breach& breach, Told& told) {
 // True if the title tells this command, alone or together with equal ones.
 bool is_in_title(const Decided& command, const presenting::News& news) {
   if (command.id.event == news.told.event) return true;
-  return news.stop && std::ranges::any_of(*news.stop, [&](const Decided& one) {
+  return news.stop && std::any_of(news.stop->begin(), news.stop->end(), [&](const Decided& one) {
            return one.id.event == command.id.event && one.rule == news.decision->rule &&
-                  std::ranges::contains(news.nodes, one.who.node);
+                  analysis::lists(news.nodes, one.who.node);
          });
 }
 

@@ -397,7 +397,8 @@ Result<exporter::Options> Exporting::options() {
   options.height = options.width * 9 / 16;
   if (follows_story()) {
     options.story = outline_;
-    if (const std::string steps = typed_steps(state); outline_ != nullptr && !steps.empty()) {
+    if (const std::string steps = typed_steps(state);
+        outline_ != nullptr && !steps.empty() && !writes_course()) {
       RAFT_TRY_ASSIGN(options.story, exporter::part_of(*outline_, steps));
     }
     if (exporter::is_still(state.format)) options.slide = {0, state.page + 1};

@@ -21,8 +21,9 @@ void Storytelling::begin(std::unique_ptr<story::Document> document) {
 void Storytelling::exchange_story(std::vector<Replaced>& from, std::vector<Replaced>& to) {
   Replaced other = std::move(from.back());
   from.pop_back();
-  to.push_back(
-      {std::move(document_), file_.origin(), other.document->text(), forms_, offers_, source_});
+  to.push_back({std::move(document_), file_.origin(), other.document->text(), forms_, offers_,
+                source_, drafted_from_});
+  drafted_from_ = other.drafted_from;
   take(std::move(other.document), std::move(other.forms), std::move(other.offers));
   source_ = std::move(other.source);
   look_for_new_part();

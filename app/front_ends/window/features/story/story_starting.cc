@@ -41,8 +41,17 @@ Status Storytelling::open_start(std::optional<story::Point> own) {
     return Error{Code::kInvalidArgument, words::tr("A trace cannot become a story")};
   if (std::string why = why_no_story_of(session_); !why.empty())
     return Error{Code::kInvalidArgument, std::move(why)};
-  if (own || start_ == nullptr || start_->is_stopped() ||
-      !start_->is_about(session_, playback_.runs())) {
+  const bool is_outdated = own || start_ == nullptr || start_->is_stopped() ||
+                           !start_->is_about(session_, playback_.runs());
+  // The teacher's own card stays for as long as the run has its moment.
+  if (is_outdated && !own && start_ != nullptr && start_->offer().points() > 0 &&
+      start_->offer().card(0).point->own) {
+    const session::Recording& earlier = start_->offer().original();
+    const std::optional<session::DigestMark>& end = earlier.branch(earlier.active).end;
+    if (end && story::passes_through(session_.recording(), *end))
+      own = start_->offer().card(0).point;
+  }
+  if (is_outdated) {
     RAFT_TRY_ASSIGN(auto offer, story_cards::StoryOffer::start(
                                     session_.recording(),
                                     {.name = name_of_run(state_), .own = std::move(own)}));
@@ -135,14 +144,20 @@ Status Storytelling::draft_run() {
   if (earlier_.size() == kMostEarlier) earlier_.erase(earlier_.begin());
   auto drafted = std::make_unique<story::Document>(start_->chosen().draft.markdown, "lesson.md",
                                                    start_->offer().original().disk_images);
+  const session::Recording& whole = start_->offer().original();
   Result<std::size_t> lost = 0;
   if (document_ != nullptr) {
-    if (drafted_from_ == playback_.openings()) lost = drafted->keep_words_of(*document_);
-    earlier_.push_back({std::move(document_), file_.origin(), "", forms_, offers_, source_});
+    if (drafted_from_ && story::passes_through(whole, *drafted_from_)) {
+      lost = drafted->keep_words_of(*document_);
+    } else if (drafted_from_ && document_->can_undo()) {
+      lost = 1;
+    }
+    earlier_.push_back(
+        {std::move(document_), file_.origin(), "", forms_, offers_, source_, drafted_from_});
   }
   later_.clear();
   take(std::move(drafted));
-  drafted_from_ = playback_.openings();
+  drafted_from_ = whole.branch(whole.active).end;
   source_ = source_of_draft(*start_, document_->played());
   file_.begin_without_file();
   state_.notice =

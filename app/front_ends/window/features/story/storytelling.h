@@ -174,6 +174,7 @@ class Storytelling {
     std::map<std::size_t, QuestionForm> forms{};
     RewordedOffers offers{};
     std::shared_ptr<StorySource> source{};
+    std::optional<session::DigestMark> drafted_from{};
   };
 
   Status open_start(std::optional<story::Point> own = {});
@@ -226,8 +227,8 @@ class Storytelling {
     sim::Position tip{};
     bool operator==(const Origin&) const = default;
   };
-  Origin origin_;                              // the user's run when the story was last shown
-  std::optional<std::uint64_t> drafted_from_;  // the opening of the run that the story tells
+  Origin origin_;                                    // the user's run when the story was last shown
+  std::optional<session::DigestMark> drafted_from_;  // the end of the run that was drafted
   std::optional<std::uint64_t> recorded_run_;
   std::size_t recorded_step_ = 0;
 };
