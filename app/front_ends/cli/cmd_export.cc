@@ -247,7 +247,7 @@ Result<Exit> export_command(const Arguments& arguments) {
   if (options.follows_story() && plays && !arguments.has("--view"))
     options.view = exporter::View::kClass;
   if (const auto steps = arguments.value("--steps")) {
-    if (!options.follows_story() || !(plays || options.format == exporter::Format::kSlides))
+    if (!options.follows_story() || (!plays && options.format != exporter::Format::kSlides))
       return usage_error("--steps needs --slides, or a lesson with --gif, --mp4 or --html");
     RAFT_TRY_ASSIGN(options.story,
                     or_usage_error(exporter::part_of(*options.story, *steps), "--steps: "));

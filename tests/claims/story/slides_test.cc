@@ -26,7 +26,7 @@ bool has_sent(const Content& content, const Node& node) {
   return std::ranges::contains(content.messages, node.id, &picture::Message::from);
 }
 
-const Sight kSights[] = {
+constexpr Sight kSights[] = {
     {R"(leads term (\d+))",
      [](auto&, const Node& node, std::uint64_t term) {
        return node.role == Role::kLeader && node.term == raft::Term{term};

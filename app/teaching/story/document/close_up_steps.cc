@@ -13,8 +13,8 @@ namespace {
 
 // Slides of text may stand between a step and its close-up.
 std::optional<std::size_t> close_up_after(const Played& played, std::size_t step) {
-  while (++step < played.parts.size() && is_text_slide(played, step)) {
-  }
+  ++step;
+  while (step < played.parts.size() && is_text_slide(played, step)) ++step;
   return step < played.parts.size() && close_look_of(played, step) ? std::optional(step)
                                                                    : std::nullopt;
 }

@@ -342,7 +342,7 @@ class Drafter {
         continue;
       const PointWords words = words_of(point);
       // What is missing is told by the answer, and not by the last decision before it.
-      const bool is_plain = told.event != 0 && !(point.own && !point.own->last);
+      const bool is_plain = told.event != 0 && (!point.own || point.own->last);
       if (std::exchange(has_rule, true)) {
         told.notes = then(then(told.notes, as_sentence(words.moral)), words.because);
       } else if (words.moral.empty() && is_plain) {

@@ -189,7 +189,9 @@ class Planner {
       for (std::size_t steps = grouped().size(); steps > most; steps = grouped().size()) {
         std::size_t surplus = steps - most;
         if (!drop([&](const Stop& stop) {
-              return stop.need == need && surplus > 0 && surplus-- > 0;
+              const bool goes = stop.need == need && surplus > 0;
+              if (goes) --surplus;
+              return goes;
             }))
           break;
       }
