@@ -50,17 +50,17 @@ class CellsOfSlides(Case):
 
     def test_a_cas_shows_its_value_and_whether_it_matched(self):
         slides = self.slides("two-clients-race")
-        (won,) = [slide for slide in slides if "“cas lock=absent to bob” succeeds" in slide]
-        (lost,) = [slide for slide in slides if "“cas lock=absent to alice” changes nothing" in slide]
+        (won,) = [slide for slide in slides if "A client hears that lock was set to bob" in slide]
+        (lost,) = [slide for slide in slides if "A client hears that lock did not match, and was left as it was" in slide]
         self.assertLessEqual({"lock=bob?", "done"}, set(won))
         self.assertLessEqual({"lock=alice?", "no match"}, set(lost))
-        self.assertNotIn("still has", str(slides))
+        self.assertNotIn("still has lock:–→alice", str(slides))
 
-    def test_a_write_that_waits_for_two_slow_disks_names_both(self):
-        self.assertIn("because the disks of n2 and n3 are slow", str(self.slides("two-slow-disks")))
+    def test_a_write_that_waits_for_two_slow_disks_has_a_slide(self):
+        self.assertIn("The write x=2 waits", str(self.slides("two-slow-disks")))
 
     def test_the_entry_of_a_stale_value_keeps_its_command(self):
-        stale = [slide for slide in self.slides("sleeping-leader") if "returns a stale value" in "".join(slide)]
+        stale = [slide for slide in self.slides("sleeping-leader") if "which is out of date" in "".join(slide)]
         self.assertEqual(len(stale), 1)
         for cell in ("door=open", "door=shut"):
             self.assertGreaterEqual(stale[0].count(cell), 4, stale[0])

@@ -117,7 +117,7 @@ Result<std::size_t> Document::keep_words_of(Document& earlier) {
     bool stays = true;
     if (!as_one_edit(edit, [&] { return stays = !has_errors(); }) || !stays) ++lost;
   };
-  RAFT_TRY(as_one_edit([&]() -> Status {
+  const Status kept = as_one_edit([&]() -> Status {
     if (old.title() != draft.title()) RAFT_TRY(set_title(old.title()));
     if (old.front().goal != draft.front().goal)
       RAFT_TRY(change(source_.with_key("goal", as_value(old.front().goal))));
@@ -150,7 +150,8 @@ Result<std::size_t> Document::keep_words_of(Document& earlier) {
       });
     }
     return ok();
-  }));
+  });
+  if (!kept) return kept.error();
   carried_ = undo_.size();
   return lost;
 }

@@ -159,6 +159,27 @@ class Planner {
     add_moment(point.seen);
     for (const sim::Position& turn : point.turns) add_moment(turn);
     for (const Sequel& sequel : point.sequels) add_moment(sequel.at);
+    return add_waits();
+  }
+
+  // A slow link or disk keeps an entry between two links of its chain, and a slide shows that wait.
+  Status add_waits() {
+    const auto advances = [](const Decided& one) {
+      return is_append(one) || has_written(one, ValueKind::kCommit);
+    };
+    std::vector<sim::Instant> waits;
+    const Stop* before = nullptr;
+    for (const auto& [event, stop] : stops_) {
+      if (before != nullptr && before->is_link && before->is(decisions::is_append) &&
+          stop.is_link && stop.is(advances) && stop.at.at - before->at.at > kWait)
+        waits.push_back(before->at.at + kWait);
+      before = &stop;
+    }
+    for (const sim::Instant at : waits) {
+      RAFT_TRY(move_session(played_.session, at));
+      if (!played_.session.view().open_requests.empty())
+        add_stop(played_.session.position(), std::nullopt, Need::kLink).is_link = true;
+    }
     return ok();
   }
 
