@@ -1,6 +1,5 @@
 #include "app/export/encoder.h"
 
-#include <format>
 #include <utility>
 #include <vector>
 #include "app/export/ffmpeg_features.h"
@@ -47,10 +46,11 @@ std::vector<std::string> words_of(const Encoder::Film& film, const FfmpegFeature
   if (film.gif) {
     // With one palette, a frame holds only what has changed. The samples give that palette, so
     // ffmpeg need not keep the film in memory.
-    const std::string filters = std::format(
-        "split[a][b];[a]trim=end_frame={0},palettegen=max_colors=128[p];[b]trim=start_frame={0},"
-        "setpts=PTS-{0}[c];[c][p]paletteuse=dither=none:diff_mode=rectangle",
-        film.samples);
+    const std::string samples = std::to_string(film.samples);
+    const std::string filters = "split[a][b];[a]trim=end_frame=" + samples +
+                                ",palettegen=max_colors=128[p];[b]trim=start_frame=" + samples +
+                                ",setpts=PTS-" + samples +
+                                "[c];[c][p]paletteuse=dither=none:diff_mode=rectangle";
     add({"-vf", filters.c_str(), "-f", "gif"});
   } else {
     // Record the colour space in the file. Otherwise players guess it from the picture's size.

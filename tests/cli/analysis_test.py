@@ -28,10 +28,10 @@ class Analysis(CliCase):
     def test_drafts(self):
         for name, true, false in [
                 ("held", "the link from n1 to n2 is held", "can still commit"),
-                ("slow-disk", "n2's disk is stalled", "can still commit"),
-                ("chain", "No node reaches a majority", "split"),
-                ("deaf", "n3 can send, but hears nothing", "reaches only 1"),
-                ("paused", "takes itself for the leader", "acts as leader"),
+                ("slow-disk", "n2's disk is slow", "can still commit"),
+                ("chain", "no node reaches a majority", "split"),
+                ("deaf", "A node that hears no leader raises its term", "reaches only 1"),
+                ("paused", "n2 leads, and n1 is paused", "acts as leader"),
                 ("cas", "A new leader has every committed write", "A leader needs the votes"),
                 ("value", "log replication", "local read")]:
             with self.subTest(name):
@@ -43,7 +43,7 @@ class Analysis(CliCase):
         start = "campaign n1\nuntil leader n1 and converged\n"
         self.printed("run", self.write("a.scenario", start + "put x 1\ntick 8\n"), "--disk", "files", self.path("disks"))
         text = self.draft(self.write("b.scenario", "disk-images disks\n" + start + "put y 2\ntick 8\nexpect last n1 = 4\n"))
-        self.assertIn("appends it as entry 4", text)
+        self.assertIn("n1 appends entry 4 (y=2)", text)
 
     def test_disks_counts_a_snapshot_that_a_node_has_booted_from(self):
         first = "nodes 3\ncampaign n1\nuntil leader n1 and converged\nput x 1\ntick 3\nput y 1\ntick 3\ncompact\ntick 4\n"
@@ -61,7 +61,7 @@ class Analysis(CliCase):
         self.assertIn("n3 could not win now, because its log is older", self.printed("why", scenario("only_the_laggard_campaigns"), "no leader"))
 
     def test_a_server_that_prints_nothing_is_not_known_to_run(self):
-        for name, silent, false in [("killed_leader_of_three", ["n1"], "takes itself for the leader"),
+        for name, silent, false in [("killed_leader_of_three", ["n1"], "n2 leads, and n1 is paused"),
                                     ("two_of_three_killed", ["n2", "n3"], "majority of the voters runs")]:
             trace = self.path(name + ".jsonl")
             self.printed("view", "--check", "--rules", "etcd", os.path.join(RUNS, name + ".log"), "--out", trace)

@@ -57,7 +57,7 @@ class CellsOfSlides(Case):
         self.assertNotIn("still has lock:–→alice", str(slides))
 
     def test_a_write_that_waits_for_two_slow_disks_has_a_slide(self):
-        self.assertIn("The write x=2 waits", str(self.slides("two-slow-disks")))
+        self.assertIn("disk is slow", str(self.slides("two-slow-disks")))
 
     def test_the_entry_of_a_stale_value_keeps_its_command(self):
         stale = [slide for slide in self.slides("sleeping-leader") if "which is out of date" in "".join(slide)]

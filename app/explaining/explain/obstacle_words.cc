@@ -18,7 +18,7 @@ words::Phrase obstacle_words(const analysis::Obstacle& obstacle) {
     case kAiling:
       return phrase("{1} or its disk may fail", obstacle.node);
     case kDiskStalled:
-      return phrase("{1}'s disk is stalled", obstacle.node);
+      return phrase("{1}'s disk is slow", obstacle.node);
     case kDiskFull:
       return phrase("{1}'s disk is full", obstacle.node);
     case kHeld:

@@ -496,7 +496,7 @@ void add_fault_claims(Book<H>& book) {
   }
   book.claim("{1}'s disk is full",
              [](S s, H& h) { return h.view.node(s.node(1))->waits_for_room; });
-  book.claim("{1}'s disk is stalled", [](S s, H& h) {
+  book.claim("{1}'s disk is slow", [](S s, H& h) {
     const sim::NodeView* node = h.view.node(s.node(1));
     return node->options.sync_latency > sim::ticks(2) || node->pending_epochs > 0;
   });

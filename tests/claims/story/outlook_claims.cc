@@ -46,7 +46,7 @@ void add_hindrance_claims(StoryBook& book) {
       return copy.node(id).pending_epochs > 0 || copy.node(id).options.sync_latency > sim::ticks(1);
     });
   };
-  book.claim("{1}'s disk is stalled", lags);
+  book.claim("{1}'s disk is slow", lags);
   book.claim("{1} is in a newer term", [](const Said& said, Reading& r) {
     return r.node(said.node(1)).term > r.node(r.writer()).term;
   });
