@@ -46,6 +46,8 @@ std::string cue_time(std::uint64_t frame, std::uint64_t fps) {
 
 // The picture comes to rest in this time.
 constexpr double kSettleSeconds = 0.6;
+// A step shows its result for this long at least.
+constexpr double kResultSeconds = 1.5;
 constexpr double kLongestTitle = 3, kActionSeconds = 3;
 
 // A viewer of a film sees the picture while it moves, and needs less time for it afterwards.
@@ -92,10 +94,11 @@ class ShotPlanner {
         most);
   }
 
-  Result<std::vector<sim::Position>> way_to(std::size_t page, const story::Span& span) {
+  Result<std::vector<sim::Position>> way_to(std::size_t page, const story::Span& span,
+                                            double seconds) {
     if (options_.even_speed) return even_way(span, options_);
     RAFT_TRY_ASSIGN(std::vector<Beat> beats, beats_on(page, span, Stir::kState));
-    spread_beats(beats, kActionSeconds);
+    spread_beats(beats, std::max(kActionSeconds, seconds));
     return way_through(beats, fps() * 1000 / static_cast<double>(options_.millis_per_second));
   }
 
@@ -118,9 +121,17 @@ class ShotPlanner {
   Status add_page(std::size_t page) {
     const story::Scene& scene = outline_.scenes[page - 1];
     const story::Span span{shots_.back().position_in(shots_.back().end()), scene.at};
-    RAFT_TRY_ASSIGN(std::vector<sim::Position> way, way_to(page, span));
     // The sentence below a close-up sums up what the close-up says.
     const double reading = std::max(reading_seconds(scene), close_up_seconds(page));
+    // A step's sentence says what to watch. A question, an answer and a close-up are about the
+    // moment at which the run arrives, so their words wait for it.
+    const bool words_wait = scene.kind != story::SceneKind::kStep || slides_.has_exhibit(page);
+    RAFT_TRY_ASSIGN(std::vector<sim::Position> way,
+                    way_to(page, span, words_wait ? 0 : reading - kResultSeconds));
+    if (!words_wait) {
+      add({page, false, span, std::move(way)}, reading, kResultSeconds);
+      return ok();
+    }
     if (!way.empty()) add({page, true, span, std::move(way)}, 0, kSettleSeconds);
     add({page, false, {span.to, span.to}}, reading, 0);
     return ok();

@@ -420,6 +420,11 @@ class FilmTest(unittest.TestCase):
             self.assertGreater(wrong, 0.02)
         self.assertEqual([name for name in os.listdir(self.folder.name) if ".tmp" in name], [])
 
+    def test_the_gif_of_a_lesson_has_less_than_800_kb_a_step(self):
+        film = self.path("steps.gif")
+        case.call("export", case.logs_lesson(self.folder.name), "--gif", film)
+        self.assertLess(os.path.getsize(film), 800_000)
+
     def test_a_short_film_of_a_busy_cluster_is_below_3_mb(self):
         busy = self.path("busy.scenario")
         with open(busy, "w", encoding="utf-8") as file:

@@ -220,6 +220,19 @@ class PageTest(unittest.TestCase):
         assert all(box["top"] >= 0 and box["bottom"] <= 664 and box["left"] >= 0 and box["right"] <= 390 for box in boxes), boxes
         self.assertGreater(boxes[0]["height"], 250)
 
+    def test_a_phone_draws_the_messages_on_their_way(self):
+        self.use_phone()
+        lesson = os.path.join(self.folder.name, "held.md")
+        with open(lesson, "w", encoding="utf-8") as file:
+            file.write("---\ntitle: T\ngoal: G\nminutes: 1\n---\n## A write\n```raft\nnodes 3\ncampaign n1\ntick 5\nhold *->n1\n"
+                       "put x 1 via n1\ntick 3\n```\nBoth answer.\n")
+        self.open(self.export(lesson, "held.html"))
+        drawn = self.run_script("""const drawn = [], pen = CanvasRenderingContext2D.prototype, usual = pen.fillText;
+            pen.fillText = function (text, ...rest) { drawn.push(text); usual.call(this, text, ...rest); };
+            document.getElementById('theme').click();
+            return drawn""")
+        self.assertGreaterEqual(drawn.count("has 2"), 2, drawn)
+
     def test_a_lesson_shows_the_picture_of_its_wall(self):
         self.open(self.export(case.picture_lesson(self.folder.name), "picture.html"))
         colours = self.run_script("""const canvas = document.getElementById('picture');

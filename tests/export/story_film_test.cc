@@ -115,19 +115,15 @@ class LessonFilm : public ::testing::Test {
   const scene::DisplayList empty{flaws::real_fonts()};
 };
 
-TEST_F(LessonFilm, AStepsWordsComeAfterItsRunUp) {
+TEST_F(LessonFilm, AStepMovesWhileItsSentenceIsShown) {
   for (const View view : {View::kClass, View::kRingAndLogs}) {
     options.view = view;
     std::set<std::uint64_t> instants;
     for (const Seen& frame : frames()) {
       if (frame.shot.page != 1) continue;
-      EXPECT_EQ(frame.says("An election"), !frame.shot.leads_in);
-      EXPECT_EQ(frame.says("asks the others"), !frame.shot.leads_in);
-      if (frame.shot.leads_in) {
+      EXPECT_TRUE(frame.says("An election") && frame.says("asks the others"));
+      if (story::is_before(frame.at, options.story->scenes[0].at))
         instants.insert(frame.at.at.millis);
-      } else {
-        EXPECT_FALSE(story::is_before(frame.at, options.story->scenes[0].at));
-      }
     }
     EXPECT_GT(instants.size(), 10U) << view_name(view);
   }
@@ -293,17 +289,13 @@ TEST_F(LessonFilm, ACloseUpStaysUntilItsChecksAreRead) {
   EXPECT_GE(seconds_with("```focus\nlink n1->n2, show message\n```\n"), plain + 8);
 }
 
-TEST_F(LessonFilm, TheResultShowsAsItsSentenceAppears) {
+TEST_F(LessonFilm, AStepsResultStaysUnderItsSentence) {
   open(lesson_of_steps(idle_steps()));
   for (const View view : {View::kClass, View::kRingAndLogs}) {
     options.view = view;
-    std::vector<Shot> shots = *shots_of(played->session, options);
-    std::erase_if(shots, [this](const Shot& shot) {
-      EXPECT_TRUE(!shot.leads_in || shot.frames <= 7 * options.fps);
-      return shot.leads_in;
-    });
+    const std::vector<Shot> shots = *shots_of(played->session, options);
     const auto with_words = [&](std::size_t page) {
-      EXPECT_TRUE(go_to_frame(played->session, shots[page], shots[page].first));
+      EXPECT_TRUE(go_to_frame(played->session, shots[page], shots[page].end() - options.fps));
       return played->session.view();
     };
     EXPECT_EQ(with_words(1).nodes[0].role, sim::RoleName::kLeader);
@@ -315,8 +307,7 @@ TEST_F(LessonFilm, TheResultShowsAsItsSentenceAppears) {
 
 TEST_F(LessonFilm, NoNodeChangesWhileTimeGoesOnUnderASentence) {
   open(lesson_of_steps(idle_steps(), "panel ring"));
-  std::vector<Shot> shots = *shots_of(played->session, options);
-  std::erase_if(shots, [](const Shot& shot) { return shot.leads_in; });
+  const std::vector<Shot> shots = *shots_of(played->session, options);
   const auto state_in = [this](const Shot& shot, std::uint64_t frame) {
     EXPECT_TRUE(go_to_frame(played->session, shot, frame));
     std::vector<std::uint64_t> state;
@@ -331,7 +322,7 @@ TEST_F(LessonFilm, NoNodeChangesWhileTimeGoesOnUnderASentence) {
     EXPECT_EQ(played->session.position(), shot.span.to);
     EXPECT_EQ(state_in(shot, shot.end() - 1), told) << shot.page;
   }
-  EXPECT_GT(shots[3].onward.size(), 3 * options.fps);
+  EXPECT_GT(shots[3].onward.size(), options.fps);
 }
 
 TEST_F(LessonFilm, ACaptionKeepsItsLinesWhileACountComes) {
