@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 
 #include "app/pictures/signs/palette.h"
 #include "app/simulation/own_core/base64.h"
@@ -25,6 +26,12 @@ bool same_shape(const DisplayList& a, std::size_t i, const DisplayList& b, std::
   if (x.kind == ShapeKind::kText) return a.text_of(x) == b.text_of(y);
   if (x.kind == ShapeKind::kImage) return a.image_of(x) == b.image_of(y);
   return x.kind != ShapeKind::kPath || std::equal(a.points(x), a.points(x) + x.count, b.points(y));
+}
+
+std::vector<std::size_t> places_between(std::size_t first, std::size_t end) {
+  std::vector<std::size_t> places(end - first);
+  std::iota(places.begin(), places.end(), first);
+  return places;
 }
 
 }  // namespace
@@ -168,18 +175,19 @@ std::vector<DisplayList> ShapeBook::others(const Build& build) const {
   return out;
 }
 
-void ShapeBook::append_ids(const DisplayList& main, std::size_t first, std::size_t end,
-                           const Build& build, Ids& out) {
+Ids ShapeBook::ids_at(const DisplayList& main, const std::vector<std::size_t>& places,
+                      const Build& build) {
+  Ids out;
+  if (places.empty()) return out;
   const std::vector<DisplayList> rest = others(build);
-  for (std::size_t i = first; i < end; ++i) out.push_back(id(main, rest, i));
+  for (const std::size_t place : places) out.push_back(id(main, rest, place));
+  return out;
 }
 
 Ids ShapeBook::ids(const Build& build) {
   DisplayList main(*measure_);
   build(*themes_.front(), main);
-  Ids out;
-  append_ids(main, 0, main.shapes().size(), build, out);
-  return out;
+  return ids_at(main, places_between(0, main.shapes().size()), build);
 }
 
 void ShapeBook::add_to(json::Object& page) const {
@@ -207,11 +215,10 @@ void Layer::add(std::size_t moment, const Build& build) {
       if (!same_shape(now, i, shown_, i)) slots.push_back(i);
     }
     if (slots.empty()) return;
-    Ids fresh;
     // Convert all changed shapes in one call, because each call redraws the picture in every theme.
-    book_->append_ids(now, slots.front(), slots.back() + 1, build, fresh);
-    for (const std::size_t slot : slots) {
-      const std::size_t id = fresh[slot - slots.front()];
+    const Ids fresh = book_->ids_at(now, slots, build);
+    for (std::size_t i = 0; i < slots.size(); ++i) {
+      const std::size_t slot = slots[i], id = fresh[i];
       if (ids_[slot] == id) continue;  // no change after rounding
       change.add(slot).add(id);
       changed = true;
@@ -223,8 +230,7 @@ void Layer::add(std::size_t moment, const Build& build) {
     while (head < least && same_shape(now, head, shown_, head)) ++head;
     while (tail < least - head && same_shape(now, size - 1 - tail, shown_, before - 1 - tail))
       ++tail;
-    Ids middle;
-    book_->append_ids(now, head, size - tail, build, middle);
+    const Ids middle = book_->ids_at(now, places_between(head, size - tail), build);
     change.add(head).add(tail);
     for (const std::size_t id : middle) change.add(id);
     Ids ids(ids_.begin(), ids_.begin() + static_cast<std::ptrdiff_t>(head));

@@ -49,10 +49,10 @@ class ShapeBook {
   const scene::TextMeasure& measure() const { return *measure_; }
   // Stores the picture's shapes in all themes, and returns their numbers.
   Ids ids(const Build& build);
-  // Appends the numbers of the shapes [first, end) of `main` to `out`. REQUIRES: `main` is what
-  // `build` draws in the first theme.
-  void append_ids(const scene::DisplayList& main, std::size_t first, std::size_t end,
-                  const Build& build, Ids& out);
+  // Returns the numbers of the shapes at these places of `main`. REQUIRES: `main` is what `build`
+  // draws in the first theme.
+  Ids ids_at(const scene::DisplayList& main, const std::vector<std::size_t>& places,
+             const Build& build);
   // Adds the fields geoms, paints, forms, looks, texts, colors and images. The geometry of shape i
   // is geoms[forms[0] + … + forms[i]]. Its paint is paints[looks[i]]; a look of -1 means no paint.
   void add_to(json::Object& page) const;
