@@ -1,5 +1,7 @@
 // Chooses the clients that the class picture shows.
 #include <algorithm>
+#include <functional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -85,9 +87,14 @@ void add_scripted_clients(const Stage& stage, const Subject& subject, picture::C
   constexpr std::size_t kMostClients = 2, kMostRequestsLookedAt = 16;
   const sim::Requests& requests = stage.view().requests;
   bool newer_waits = false;  // an old "done" would then look like that request's answer
-  for (std::size_t back = 1;
-       back <= std::min<std::uint64_t>(requests.size(), kMostRequestsLookedAt); ++back) {
-    const sim::RequestView& request = requests[requests.size() - back];
+  // Under load, a request that waits is soon no longer among the latest.
+  std::set<std::uint64_t, std::greater<>> ids(stage.view().open_requests.begin(),
+                                              stage.view().open_requests.end());
+  for (std::size_t back = 0; back < std::min<std::uint64_t>(requests.size(), kMostRequestsLookedAt);
+       ++back)
+    ids.insert(requests.size() - back);
+  for (const std::uint64_t id : ids) {
+    const sim::RequestView& request = requests[id - 1];
     const sim::NodeView* asked = stage.view().node(request.asked);
     if (asked == nullptr || makes_load(request)) continue;
     const std::vector<raft::NodeId>& named = subject.pointed.nodes;

@@ -222,6 +222,9 @@ struct CommandTeller {
             phrase("From now on, all nodes make the mistake {1}", name),
             phrase("With this mistake, {1}", rule)};
   }
+  CommandWords operator()(const sim::SetTimer& c) const {
+    return {phrase("The election timer of {1} is set by hand", c.node)};
+  }
   CommandWords operator()(const sim::SetOption& c) const {
     const bool on_everywhere = c.node == raft::kNoNode && c.value == "on";
     if (c.key == "pre-vote" && on_everywhere) {

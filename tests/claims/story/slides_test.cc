@@ -124,7 +124,7 @@ std::string flaws_of(const story_cards::StoryCard& card, Book<ClassMoment>& book
       refute(wrong);
     const auto waits = [&](const sim::RequestView& one) {
       return one.client < sim::kFirstWorkloadClient && one.call_event <= scene.at.events &&
-             one.return_event > scene.at.events;
+             (one.outcome == sim::Outcome::kPending || one.return_event > scene.at.events);
     };
     if (content.clients.empty() && std::ranges::any_of(record.requests(), waits))
       refute("a client waits unseen");

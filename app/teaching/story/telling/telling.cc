@@ -52,7 +52,9 @@ presenting::News latest_news(Played& played, const Span& span) {
 // The wall's second line may also tell a user what to try. A slide has no use for that.
 explain::Headline standing_of(const sim::ClusterView& view, bool prefers_request) {
   explain::Headline said;
-  if (prefers_request)
+  // A slide draws no client that only makes load.
+  if (prefers_request && !view.requests.empty() &&
+      view.requests.back().client < sim::kFirstWorkloadClient)
     said = explain::headline_about(view, HeadlineTopic::kRequest, view.requests.size());
   if (said.first.empty()) said = explain::situation_of(view);
   const bool advises =
@@ -181,10 +183,15 @@ Result<Told> tell(Played& played, const Span& whole, std::optional<std::uint64_t
     const bool is_commanded = played.session.command_at(news.told.event) != nullptr;
     tell_news(news, played.session.view(), is_commanded, told);
   }
+  // Without a headline, the last fault or repair is the present. It may have undone earlier ones.
+  std::uint64_t present = told.event;
+  for (const Decided& deed : deeds) {
+    if (told.event == 0 && !command_of<sim::Request>(deed)) present = deed.id.event;
+  }
   Phrase before, after;
   for (const Decided& deed : deeds) {
     if (is_in_title(deed, news)) continue;
-    Phrase& part = told.event == 0 ? told.deeds : told.event < deed.id.event ? after : before;
+    Phrase& part = deed.id.event < present ? before : told.event == 0 ? told.deeds : after;
     part = then(part, deed_words(played, deed));
   }
   if (!before.empty()) told.around = phrase("Before that: {1}", before);
