@@ -87,6 +87,43 @@ TEST(OwnPoint, AValueThatNothingHasSetMakesNoLesson) {
                   .message.starts_with("No decision of this run explains that"));
 }
 
+session::Recording recording_of_own_core() {
+  const session::RunOutcome outcome = session::run_scenario_text(
+      "until leader any\nput x 1\ntick 6\ncrash leader\nuntil leader any\nput x 2\ntick 8\n",
+      "test", {.core = "python3 " + in_source_tree("assets/cores/raft.py")});
+  // A recording that is read again cannot start its program.
+  return session::decode_recording(session::encode_recording(outcome.session->recording()), "test")
+      ->recording;
+}
+
+TEST(OwnCoreStory, ALessonPlaysTheRecordedAnswersAndNothingElse) {
+  const session::Recording recording = recording_of_own_core();
+  const auto offer = *story_cards::StoryOffer::start(recording, {.only_chosen = true});
+  offer->go_on();
+  ASSERT_GT(offer->points(), 0U);
+  EXPECT_FALSE(offer->put_back({0}, false));
+  EXPECT_TRUE(offer->was_refused());
+  offer->choose(story_cards::StoryOffer::kEverything);
+  offer->go_on();
+  Document story(offer->chosen_card().draft.markdown, "own.md");
+  ASSERT_NE(story.played(), nullptr) << story.text();
+  session::Session run = *lesson::play_own_run(story.played()->lesson);
+  EXPECT_EQ(run.cluster().digest(), recording.main.end->digest);
+  EXPECT_FALSE(run.step_event());
+  ASSERT_TRUE(run.seek(session::AtTick{{3000}}));
+  EXPECT_FALSE(run.act(sim::Crash{{1}}));
+  ASSERT_TRUE(story.remove(story.steps() - 1));
+  EXPECT_NE(story.played()->lesson.core, nullptr);
+}
+
+TEST(OwnCoreStory, ADamagedBlockOfAnswersIsNamed) {
+  std::string text = *draft(recording_of_own_core(), {});
+  text.erase(text.size() - 500, 101);
+  const lesson::Parsed parsed = lesson::parse_lesson(text, "own.md");
+  ASSERT_EQ(parsed.errors.size(), 1U);
+  EXPECT_TRUE(parsed.errors.front().contains("`raft core` is damaged")) << parsed.errors.front();
+}
+
 TEST(PointCards, AClientStaysWhileItWaitsAndTheRuleStandsOverTheWait) {
   const session::Session run = run_of_fault("majority");
   const auto offer = *story_cards::StoryOffer::start(run.recording(), {.only_chosen = true});

@@ -9,6 +9,7 @@
 #include "app/simulation/cluster/message_pattern.h"
 #include "app/simulation/cluster/named_message.h"
 #include "app/simulation/cluster/watchers.h"
+#include "app/simulation/scenario/print.h"
 
 namespace experiment {
 namespace {
@@ -16,12 +17,23 @@ namespace {
 // How much earlier or later than before a message may be in flight.
 constexpr sim::Duration kMessageLeeway = sim::ticks(2);
 
+// A recording of an own core has the answers to its original script, so that needs no program.
+std::shared_ptr<const session::Recording> course_of(const Script& script) {
+  if (!script.original || script.config.program == nullptr) return nullptr;
+  auto course = std::make_shared<session::Recording>();
+  for (const Step& step : script.steps)
+    course->main.commands.emplace_back(step.given, scenario::print(step.command));
+  course->main.reached = {script.end.at, script.end.events};
+  return course;
+}
+
 }  // namespace
 
 Result<std::unique_ptr<Replay>> Replay::start(Script script, Outcome& outcome,
                                               const ReplayOptions& options) {
   RAFT_TRY_ASSIGN(session::Session booted,
                   session::Session::start(script.config, *script.disk_images));
+  booted.keep_to(course_of(script));
   std::unique_ptr<Replay> replay(
       new Replay(std::move(script), outcome, options, std::move(booted)));
   outcome.begin(*replay);

@@ -8,6 +8,7 @@ raftarium_library(session
   PRECOMPILED app/simulation/session/session_state.h
   ${child}
   answers.cc
+  carried_core.cc
   difference.cc
   disk_images.cc
   execution.cc

@@ -45,18 +45,21 @@ std::string settings(const sim::ClusterConfig& config) {
 
 }  // namespace
 
+std::string scenario_header(const sim::ClusterConfig& config, const std::string& images_folder) {
+  std::string head = line_of(scenario::Seed{config.seed});
+  head += line_of(scenario::Nodes{config.nodes});
+  head += line_of(scenario::Rules{std::max(config.rules, sim::kOldestModel)});
+  if (config.is_figure_2()) head += line_of(scenario::Dialect{config.dialect()});
+  if (!images_folder.empty()) head += line_of(scenario::DiskImages{images_folder});
+  for (const sim::Boot& boot : config.boots) head += line_of(boot);
+  return head + settings(config);
+}
+
 std::string scenario_head(const Recording& recording, const std::string& images_folder) {
   std::string head;
   // Escape line breaks in the title, or the text after them would be read as commands.
   if (!recording.title.empty()) head += "# " + scenario::printable(recording.title) + "\n";
-  head += line_of(scenario::Seed{recording.config.seed});
-  head += line_of(scenario::Nodes{recording.config.nodes});
-  head += line_of(scenario::Rules{std::max(recording.config.rules, sim::kOldestModel)});
-  if (recording.config.is_figure_2())
-    head += line_of(scenario::Dialect{recording.config.dialect()});
-  if (!recording.disk_images.empty()) head += line_of(scenario::DiskImages{images_folder});
-  for (const sim::Boot& boot : recording.config.boots) head += line_of(boot);
-  head += settings(recording.config);
+  head += scenario_header(recording.config, recording.disk_images.empty() ? "" : images_folder);
 
   const Line line(recording, recording.active);
   const std::vector<Mark> marks = line.marks();

@@ -80,7 +80,7 @@ void Session::State::after_event() {
 bool Session::State::step() {
   view.reset();
   // An event after the end of the recording may need to start the user's program.
-  if (!may_go_on() && walk->position().events >= walk->line().end().events) return false;
+  if (!may_go_on() && walk->position().events >= end_of_answers().events) return false;
   if (log.get().branch(log.get().active).end && walk->at_tip())
     log.edit().branch(log.get().active).end.reset();
   if (!walk->step()) return false;
@@ -94,7 +94,7 @@ void Session::State::run_until(sim::Instant at) {
     if (*next >= at || !step()) break;
   }
   view.reset();
-  if (!may_go_on()) at = std::min(at, walk->line().end().at);
+  if (!may_go_on()) at = std::min(at, end_of_answers().at);
   if (!walk->difference().empty() || at <= walk->position().at) return;
   if (walk->at_tip()) log.edit().branch(log.get().active).end.reset();
   walk->move_clock(at);
@@ -105,8 +105,26 @@ bool Session::State::may_go_on() const {
   return !program || program->may_run();
 }
 
+const RecordedCommand* Session::State::next_of_course(const sim::Position& at) const {
+  if (course == nullptr) return nullptr;
+  const std::vector<RecordedCommand>& all = course->main.commands;
+  const auto next = std::partition_point(
+      all.begin(), all.end(), [&at](const auto& one) { return one.at.events < at.events; });
+  return next == all.end() ? nullptr : &*next;
+}
+
+sim::Position Session::State::end_of_answers() const {
+  const sim::Position end = walk->line().end();
+  if (course == nullptr) return end;
+  const RecordedCommand* next = next_of_course(end);
+  return std::max(end, next != nullptr ? next->at : end_position(course->main), is_before);
+}
+
 Status Session::State::act(const sim::Command& command) {
-  if (!may_go_on()) {
+  // Replays use what the line means, as they do after the recording is saved and opened again.
+  const RecordedCommand recorded(walk->position(), scenario::print(command));
+  if (const auto* next = next_of_course(recorded.at);
+      !may_go_on() && (next == nullptr || *next != recorded)) {
     return words::error_of(
         Code::kUnavailable,
         words::phrase("the nodes run {1}, and nothing new can happen before you start it",
@@ -119,8 +137,6 @@ Status Session::State::act(const sim::Command& command) {
   const std::size_t before = log.get().active;
   if (forks) fork_here({});
   log.edit().branch(log.get().active).end.reset();
-  // Replays use what the line means, as they do after the recording is saved and opened again.
-  const RecordedCommand recorded(walk->position(), scenario::print(command));
   if (Status done = walk->act(command, recorded); !done) {
     if (forks) unfork(before);
     return done;
@@ -144,6 +160,10 @@ Result<Session> Session::start(sim::ClusterConfig config, DiskImages images) {
   RAFT_TRY(check_disk_images(images));
   RAFT_TRY_ASSIGN(sim::Cluster cluster, sim::Cluster::boot(std::move(config), images));
   return Session(std::make_unique<State>(std::move(images), std::move(cluster)));
+}
+
+void Session::keep_to(std::shared_ptr<const Recording> course) {
+  state_->course = std::move(course);
 }
 
 Status Session::act(const sim::Command& command) { return state_->act(command); }

@@ -161,6 +161,10 @@ class Session {
   Session& operator=(Session&&) noexcept;
   ~Session();
 
+  // Lets a run go on although its program may not run, for as long as it does what the main branch
+  // of `course` has done. The program knows those answers.
+  void keep_to(std::shared_ptr<const Recording> course);
+
   // Runs a command and records it. If the session has been rewound, this starts a new branch, and
   // the old branch keeps its later events. After an error nothing has changed.
   Status act(const sim::Command& command);

@@ -79,6 +79,11 @@ struct Session::State : sim::FactSink {
 
   // False if the nodes run a user's program that the user has not allowed to start.
   bool may_go_on() const;
+  // Returns how far time can pass without that program.
+  sim::Position end_of_answers() const;
+  // Returns the first command of the course from this position on, or null.
+  const RecordedCommand* next_of_course(const sim::Position& at) const;
+  std::shared_ptr<const Recording> course;
 
   // Checkpoints do not work if the databases are plain files.
   bool can_go_back() const { return log.get().config.disk_directory.empty(); }

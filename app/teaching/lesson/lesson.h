@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -17,6 +18,10 @@
 #include "app/teaching/lesson/markdown.h"
 #include "app/teaching/lesson/slider.h"
 #include "raft/result.h"
+
+namespace session {
+struct Recording;
+}
 
 namespace lesson {
 
@@ -183,6 +188,9 @@ struct Lesson {
   sim::ClusterConfig config;
   bool nodes_given = false;
   std::optional<std::string> disk_images;  // a folder, relative to the lesson's folder
+  // From the block `raft core`: the run of an own core, whose answers the nodes repeat. May be
+  // null.
+  std::shared_ptr<const session::Recording> core;
 };
 
 // Returns the parts of one kind in their order: parts_of<Hint>(step).

@@ -3,6 +3,7 @@
 #include <iterator>
 
 #include "app/simulation/scenario/parser.h"
+#include "app/simulation/session/carried_core.h"
 #include "app/support/characters/meant.h"
 #include "app/support/characters/shortened.h"
 #include "app/support/characters/unicode.h"
@@ -136,6 +137,10 @@ class LessonReader {
       lesson_.way_in = read_way_in(block, file_, complaints_);
       return true;
     }
+    if (word == "raft" && rest == "core") {
+      take_core(block);
+      return true;
+    }
     Step& to = step(block.line);
     if (word == "raft") {
       take_commands(block, rest, to);
@@ -160,6 +165,16 @@ class LessonReader {
       to.parts.emplace_back(read_focus(block, complaints_));
     }
     return true;
+  }
+
+  void take_core(const Block& block) {
+    if (lesson_.core) complain(block.line, "the lesson has a block `raft core` already");
+    auto core = session::read_carried_core(block.code);
+    if (!core) {
+      return complain(block.line, "the block `raft core` is damaged: " + core.error().message +
+                                      ". Draft the lesson again from its recording");
+    }
+    lesson_.core = *std::move(core);
   }
 
   void take_commands(const Block& block, std::string_view how, Step& to) {
@@ -188,7 +203,7 @@ class LessonReader {
       return complain(
           block.line,
           "expected nothing, do, hidden, notes, notes slide, notes answer, wall, window, "
-          "page, opening or step after raft, found '" +
+          "page, opening, step or core after raft, found '" +
               characters::shortened(how, 40) + "'");
     }
     const bool by_hand = commands.doing == Doing::kByHand;

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "app/simulation/session/disk_images.h"
+#include "app/simulation/session/scenario_text.h"
 #include "app/support/files/named_file.h"
 #include "app/teaching/lesson/blocks.h"
 #include "app/teaching/lesson/deed.h"
@@ -192,8 +193,16 @@ Result<session::Session> boot(const Lesson& lesson, const session::DiskImages& i
                        " nodes, the cluster has " + std::to_string(config.nodes)};
     }
   }
+  if (lesson.core) config.program = lesson.core->config.program;
+  if (lesson.core &&
+      session::scenario_header(config) != session::scenario_header(lesson.core->config))
+    return Error{Code::kInvalidArgument,
+                 lesson.file +
+                     ": the block `raft core` has the answers for another seed or other "
+                     "settings; undo the change of the first block of commands"};
   auto session = session::Session::start(config, std::move(disks));
   if (!session) return Error{session.error().code, lesson.file + ": " + session.error().message};
+  session->keep_to(lesson.core);
   return session;
 }
 

@@ -89,7 +89,7 @@ std::uint64_t CardWork::permille() const {
 void CardWork::stop_search() { stopped_ = true; }
 
 void CardWork::search(const std::function<bool()>& more) {
-  if (!card_.point) return keep_all();
+  if (!card_.point || whole_.recording().config.program != nullptr) return keep_all();
   if (!shortening_)
     shortening_ = std::make_unique<story::Shortening>(whole_.recording(), card_.points());
   if (stopped_) shortening_->stop();
@@ -322,6 +322,10 @@ bool CardWork::put_back(const std::vector<std::size_t>& commands, bool back) {
       moved.insert(moved.end(), box.commands.begin(), box.commands.end());
   }
   if (moved.empty()) return false;
+  if (whole_.recording().config.program != nullptr) {
+    refuse(own_core_words());
+    return false;
+  }
   change_ = Change{back, listed_commands(moved), switched_};
   for (const OfferedCommand& command : moved) {
     if (change_->switched.erase(command.number) == 0) change_->switched.insert(command.number);

@@ -126,9 +126,17 @@ void word_everything(StoryCard& card, std::size_t all) {
   }
 }
 
+Phrase own_core_words() {
+  return phrase("The recording has your core's answers only for this run, so all commands stay.");
+}
+
 void word_whole_strip(StoryCard& card, bool stopped) {
   card.strip_title = card.point ? phrase("The draft keeps all your commands")
                                 : phrase("The draft plays your whole run");
+  if (card.run->config.program != nullptr) {
+    card.notes = {own_core_words()};
+    return;
+  }
   if (!card.point) {
     card.strip_text = phrase("Click a command to leave it out.");
     card.notes.clear();

@@ -29,6 +29,7 @@ words::Phrase change_words(const words::Phrase& commands, bool back, const Story
 // `impossible` is the command that failed. If it is empty, the replay lacked the point.
 words::Phrase refusal_words(const words::Phrase& commands, bool back,
                             const std::string& impossible);
+words::Phrase own_core_words();
 words::Phrase no_draft_words(const Error& error);
 // `crash` has lost a disk only in the original run.
 words::Phrase kept_disk_words(const OfferedCommand& crash);

@@ -14,11 +14,9 @@ namespace story_cards {
 using words::Phrase;
 using words::phrase;
 
-Phrase why_no_story(const sim::ClusterConfig& config, std::uint64_t events) {
+Phrase why_no_story(std::uint64_t events) {
   // Each edit plays the whole run.
   constexpr std::uint64_t kMostEvents = 150'000;
-  if (config.program != nullptr)
-    return phrase("A lesson plays with the built-in core, so this run cannot become one");
   if (events <= kMostEvents) return {};
   return phrase("A story has at most {1} events, and this run has more. Record a shorter one",
                 words::grouped(kMostEvents));
@@ -88,7 +86,7 @@ struct StoryOffer::State {
 Result<std::unique_ptr<StoryOffer>> StoryOffer::start(session::Recording recording,
                                                       StoryOfferOptions options) {
   const sim::Position end = session::Line(recording, recording.active).end();
-  if (const Phrase why = why_no_story(recording.config, end.events); !why.empty())
+  if (const Phrase why = why_no_story(end.events); !why.empty())
     return Error{Code::kInvalidArgument, why.text()};
   // No replay may write to the user's database files.
   recording.config.disk_directory.clear();

@@ -21,7 +21,7 @@
 namespace story_cards {
 
 // Returns why a run with so many events cannot become a story. Empty if it can.
-words::Phrase why_no_story(const sim::ClusterConfig& config, std::uint64_t events);
+words::Phrase why_no_story(std::uint64_t events);
 
 enum class CommandUse : std::uint8_t {
   kLeftOut,

@@ -66,7 +66,7 @@ void add_heading_claims(CardBook& book) {
        "Check your captions and bookmarks from tick {1} on: they may no longer fit.",
        "What follows them may go differently.", "Your run, without choosing a point.", "{1} + {2}",
        "Draft the slides", "There is no draft: {1}",
-       "A lesson plays with the built-in core, so this run cannot become one",
+       "The recording has your core's answers only for this run, so all commands stay.",
        "A story has at most {1} events, and this run has more. Record a shorter one"});
 }
 

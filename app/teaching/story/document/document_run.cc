@@ -386,6 +386,7 @@ Status Document::record_again(std::size_t step, const session::Recording& record
   // The options and reasons of an open question speak of the run that is replaced.
   std::vector<Change> changes = without_open_questions(source_, fresh.line);
   changes.push_back(std::move(fresh));
+  changes.push_back(source_.core_of(drafted));
   if (!adds) {
     std::set<std::string> outdated = drafted_titles_of(played_->session.recording());
     for (const std::string& still_true : drafted_titles_of(recording)) outdated.erase(still_true);

@@ -5,6 +5,7 @@
 
 #include "app/teaching/story/document/close_up_steps.h"
 #include "app/teaching/story/document/document.h"
+#include "app/teaching/story/document/way_in.h"
 
 namespace story {
 namespace {
@@ -51,7 +52,8 @@ OwnWords own_words(const Source& source, const SourceStep& step, const Source& d
   for (const Piece& piece : step.pieces) {
     const bool is_question = piece.asks() || closes(piece);
     const bool is_words = piece.fenced && !piece.plays() && piece.info != "goal" &&
-                          piece.info != "focus" && !drafted.contains(piece.text);
+                          piece.info != "focus" && piece.info != "raft step" &&
+                          !drafted.contains(piece.text);
     if (is_question ? !asks : !is_words) continue;
     Lines& lines = is_question ? own.questions : own.blocks;
     lines.emplace_back();
@@ -111,7 +113,7 @@ Result<std::size_t> Document::keep_words_of(Document& earlier) {
   const Source& old = earlier.source_;
   const std::vector<std::string> old_signs = earlier.step_signs();
   std::vector<std::string> signs = step_signs();
-  std::size_t lost = 0;
+  std::size_t lost = way_in_block(old) != nullptr ? 1 : 0;
   // The run checks each question again, so one that it now contradicts stays behind.
   const auto attempt = [&](const std::function<Status()>& edit) {
     bool stays = true;

@@ -124,12 +124,22 @@ void Source::find_steps() {
       steps_.push_back({std::move(piece), all});
       continue;
     }
-    if (piece.info == "raft opening" || (heading && block.level == 1 && steps_.empty())) continue;
+    if (piece.info == "raft core" && i + 1 == blocks->size() && !steps_.empty())
+      steps_.back().end = core_line_ = block.line;
+    if (piece.info == "raft opening" || piece.info == "raft core" ||
+        (heading && block.level == 1 && steps_.empty()))
+      continue;
     if (steps_.empty()) steps_.push_back({{block.line, block.line, "", title()}, all});
     steps_.back().blocks.push_back(block);
     if (block.depth == 0 && (block.fenced || block.kind == BlockKind::kParagraph))
       steps_.back().pieces.push_back(std::move(piece));
   }
+}
+
+Change Source::core_of(const Source& other) const {
+  Lines block = other.lines(other.core_line_, other.core_line_ == 0 ? 0 : other.starts_.size());
+  if (!block.empty()) block.emplace(block.begin());
+  return {core_line_ == 0 ? starts_.size() : core_line_, starts_.size(), std::move(block)};
 }
 
 Lines Source::lines(std::size_t line, std::size_t end) const {

@@ -69,6 +69,8 @@ class Source {
   std::size_t end_of_words(std::size_t step) const;
   // Returns the change that sets or adds a key of the front matter. None without a front matter.
   std::vector<Change> with_key(const std::string& key, const std::string& value) const;
+  // Returns the change that puts the other text's block `raft core` at the end of this one.
+  Change core_of(const Source& other) const;
   Change retitled(std::size_t step, const std::string& title) const;
   // Returns the change that removes the piece, and the empty line before it.
   Change removal(const Piece& piece) const;
@@ -83,6 +85,7 @@ class Source {
   std::vector<std::size_t> starts_;  // where each line begins, and then the size of the text
   lesson::FrontMatter front_;
   std::vector<SourceStep> steps_;
+  std::size_t core_line_ = 0;  // where the block `raft core` begins, if it ends the text
 };
 
 }  // namespace story

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "app/simulation/session/bookmark_name.h"
+#include "app/simulation/session/carried_core.h"
 #include "app/simulation/session/disk_images.h"
 #include "app/simulation/session/line.h"
 #include "app/simulation/session/scenario_text.h"
@@ -448,8 +449,13 @@ struct DraftWork::State {
         options.file.empty() ? "lesson" : options.file, recording.disk_images);
     RAFT_TRY_ASSIGN(const std::string scenario, session::scenario_text(recording, folder));
     source = bare_lesson(scenario);
-    if (source.text().size() > lesson::kMaxLessonBytes) return too_long(source.text().size());
-    lesson::Parsed parsed = lesson::parse_lesson(source.text(), options.file);
+    if (recording.config.program != nullptr) {
+      RAFT_TRY_ASSIGN(const std::string answers, session::carried_core_text(recording));
+      core = "\n```raft core\n" + answers + "```\n";
+    }
+    const std::string text = source.text() + core;
+    if (text.size() > lesson::kMaxLessonBytes) return too_long(text.size());
+    lesson::Parsed parsed = lesson::parse_lesson(text, options.file);
     if (!parsed.lesson) return Error{Code::kInvalidArgument, parsed.errors.front()};
     const std::uint64_t all = session::Line(recording, recording.active).end().events + 1;
     const auto on_tick = [&](std::uint64_t events) {
@@ -469,10 +475,7 @@ struct DraftWork::State {
     const auto progress = [this](std::uint64_t permille) { return report(1, permille); };
     RAFT_TRY_ASSIGN(const Plot* plot, plot_of(*played, options.points, progress, options.later));
     drafter = std::make_unique<Drafter>(*played, *plot, options);
-    // A lesson plays with the built-in core. If that changes the run, the marks have no place in
-    // it.
-    const session::Line line(recording, recording.active);
-    return drafter->plan(played->end == line.end() ? line.marks() : std::vector<session::Mark>{});
+    return drafter->plan(session::Line(recording, recording.active).marks());
   }
 
   Result<std::optional<Draft>> write() const {
@@ -481,6 +484,7 @@ struct DraftWork::State {
     drafted.steps = std::move(*drafter).steps();
     if (plot.chosen) drafted.point_step = step_that_has(drafted.steps, plot.points.front().seen);
     RAFT_TRY_ASSIGN(drafted.markdown, markdown_of(drafted, source, *played));
+    drafted.markdown += core;
     if (drafted.markdown.size() > lesson::kMaxLessonBytes) return too_long(drafted.markdown.size());
     return std::optional(std::move(drafted));
   }
@@ -488,6 +492,7 @@ struct DraftWork::State {
   const session::Recording& recording;
   DraftOptions options;
   Source source{""};
+  std::string core{};  // the block with the answers of an own core
   std::unique_ptr<Played> played{};
   std::unique_ptr<Drafter> drafter{};
   bool goes_on = true;

@@ -149,9 +149,14 @@ Status Storytelling::draft_run() {
   if (document_ != nullptr) {
     if (drafted_from_ && story::passes_through(whole, *drafted_from_)) {
       lost = drafted->keep_words_of(*document_);
-    } else if (drafted_from_ && document_->can_undo()) {
+    } else if (document_->can_undo()) {
       lost = 1;
     }
+    const auto is_changed = [](const auto& form) { return form.second.is_changed(); };
+    const auto is_reworded = [](const RewordedOffers::Offer& one) { return one.is_changed(); };
+    if (std::any_of(forms_.begin(), forms_.end(), is_changed) ||
+        std::any_of(offers_.all().begin(), offers_.all().end(), is_reworded))
+      lost = 1;
     earlier_.push_back(
         {std::move(document_), file_.origin(), "", forms_, offers_, source_, drafted_from_});
   }

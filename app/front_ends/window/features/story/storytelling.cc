@@ -23,7 +23,7 @@ namespace ui {
 using words::tr;
 
 std::string why_no_story_of(const session::Session& session) {
-  return story_cards::why_no_story(session.cluster().config(), session.tip().events).text();
+  return story_cards::why_no_story(session.tip().events).text();
 }
 
 std::string name_of_run(const UiState& state) {
