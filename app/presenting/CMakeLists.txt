@@ -34,6 +34,7 @@ raftarium_library(presenting
   for_desk/logs.cc
   for_desk/ring.cc
   for_student/sections.cc
+  for_student/slider_sample.cc
   for_student/student_picture.cc
   headliner.cc
   idle_skip.cc

@@ -16,10 +16,14 @@ Movement::Movement(explain::Pace pace)
     : pace_(std::move(pace)), seconds_(pace_->seconds()), share_(0) {}
 
 Status Movement::begin(session::Session& session, const sim::Position& from,
-                       const sim::Position& to, double most) {
+                       const sim::Position& to, double most, double wait) {
   RAFT_TRY(session.seek(session::AtPosition{to}));
   pace_.emplace(session.facts(), from, to);
   seconds_ = std::min(pace_->seconds(), most);
+  if (seconds_ > 0 && wait > 0) {
+    pace_->wait_first(wait * pace_->seconds() / seconds_);
+    seconds_ += wait;
+  }
   return go_to(session, seconds_ > 0 ? 0 : 1);
 }
 

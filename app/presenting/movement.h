@@ -26,9 +26,9 @@ class Movement {
   // REQUIRES: the session is where `pace` begins.
   explicit Movement(explain::Pace pace);
   // For a recorded stretch. Leaves the session at `from`. The movement takes at most `most`
-  // seconds.
+  // seconds, after it has waited for `wait`.
   Status begin(session::Session& session, const sim::Position& from, const sim::Position& to,
-               double most = explain::Pace::kMost);
+               double most = explain::Pace::kMost, double wait = 0);
   // Returns true if it has played a notable event. It calls `before_event` first.
   bool pass(session::Session& session, double seconds,
             const std::function<void()>& before_event = {});

@@ -77,6 +77,12 @@ void Pace::lay(const std::deque<sim::Fact>& facts, const sim::Position& from,
   pass(to);
 }
 
+void Pace::wait_first(double seconds) {
+  const Key first = keys_.front();
+  for (Key& key : keys_) key.second += seconds;
+  keys_.insert(keys_.begin(), first);
+}
+
 void Pace::stay(double seconds) {
   if (seconds > 0) keys_.push_back({keys_.back().second + seconds, keys_.back().at});
 }

@@ -24,6 +24,8 @@ class Pace {
   // REQUIRES: there is a station.
   Pace(const std::deque<sim::Fact>& facts, const std::vector<sim::Position>& stations, double most);
 
+  // Stands still for this long before it begins.
+  void wait_first(double seconds);
   // Jumps from `from` to `to` without taking time.
   void skip(const sim::Position& from, const sim::Position& to);
 

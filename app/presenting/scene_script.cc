@@ -16,6 +16,7 @@
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/node_names.h"
 #include "app/teaching/lesson/older_rules.h"
+#include "app/teaching/lesson/outline/long_prose.h"
 #include "app/teaching/lesson/outline/played.h"
 #include "app/teaching/lesson/slide_text.h"
 #include "app/teaching/lesson/verdict.h"
@@ -301,8 +302,10 @@ Result<OpenedScene> open_lesson(lesson::Lesson lesson, const lesson::Scene& scen
     RAFT_TRY(played.session.seek(session::AtPosition{judged->second}));
     lesson::judge(played.lesson, *predict, played.session);
   }
-  story::Outline outline = story::outline_for_class(
-      played, std::max<std::size_t>(scene.step, 1) - 1, scene.omitted, scene.unasked);
+  story::Outline outline =
+      story::outline_for_class(played, std::max<std::size_t>(scene.step, 1) - 1, scene.omitted,
+                               scene.unasked, story::Presses::kBeats);
+  if (lesson::comes_along(file)) story::split_long_prose(outline);
   if (outline.scenes.empty())
     return Error{
         Code::kInvalidArgument,

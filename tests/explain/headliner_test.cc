@@ -133,7 +133,7 @@ TEST(Headliner, BeforeItsSyncALeaderIsStoringItsOwnCopy) {
 TEST(Headliner, AHeadlineGivesWayToNewsAtOnce) {
   Viewer v(kLedByN2 + "crash n1\ncut n2->n3\ntick 6\ntimer n3 1\n");
   const std::string before = v.first();
-  ASSERT_EQ(before, "n2 leads, and n1 is down");
+  ASSERT_EQ(before, "The election timer of n3 is set by hand");
   v.watch(9, [&] { return v.run.view().term.value == 2; });
   ASSERT_EQ(explain::situation_of(v.run.view()).topic, explain::HeadlineTopic::kElection);
   EXPECT_EQ(v.first(), "n3 asks for votes in term 2");

@@ -1,4 +1,5 @@
 raftarium_test(lesson_tests
+  beats_test.cc
   cover_test.cc
   guessing_test.cc
   lesson_test.cc

@@ -176,7 +176,7 @@ TEST(Lesson, ErrorsNameFileAndLine) {
       {"---\ntitle: x\ngoal: y\nminutes: 1\n---\nprose\n", "f.md:1: a lesson has steps"},
       {small("```raft later\ntick\n```\n"),
        "f.md:8: expected nothing, do, hidden, notes, notes slide, notes answer, wall, window, "
-       "page, opening, step or core after "
+       "page, answers, opening, step or core after "
        "raft, "
        "found "
        "'later'"},

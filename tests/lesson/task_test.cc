@@ -42,7 +42,8 @@ struct StudentAtTask {
   explicit StudentAtTask(const Lesson& lesson, std::size_t step = 1)
       : run(*boot(lesson)), walk(lesson) {
     EXPECT_TRUE(walk.begin(run));
-    while ((walk.step() + 1 < step || walk.waits() == Waits::kAnswer) && walk.go_on(run)) {
+    while ((walk.step() + 1 < step || walk.waits() != Waits::kGoal) && !walk.finished() &&
+           walk.go_on(run)) {
     }
     EXPECT_EQ(walk.waits(), Waits::kGoal);
   }

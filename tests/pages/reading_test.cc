@@ -1,6 +1,7 @@
 // Lessons and puzzles as they are played on their pages.
 #include <set>
 
+#include "app/front_ends/pages/reading.h"
 #include "app/presenting/for_student/sections.h"
 #include "app/presenting/way_in.h"
 #include "app/support/words/tr.h"
@@ -9,9 +10,11 @@
 namespace pages {
 namespace {
 
-// Its sections: 0 is the opening, 2 and 6 have questions, and 4 has a question and a task.
+// It has no beats. Its sections: 0 is the opening, 2 and 6 have questions, and 4 has a question and
+// a task.
 Reader first_lesson() {
-  return Reader(text_of("lessons/01-first-election.md"), "lessons/01-first-election");
+  return Reader(text_of("tests/lesson/without_beats/01-first-election.md"),
+                "lessons/01-first-election");
 }
 
 TEST(Reading, TheNextLeaderComesWithinThreeSecondsAndTheOldOneCanComeBack) {
@@ -120,15 +123,15 @@ TEST(FrontDoor, EachServerShowsItsValueAndEachClientWhatItHears) {
     Reader reader = front_door();
     reader.room = {.w = room.w, .h = room.h, .calm = true};
     EXPECT_EQ(reader.drawn("x=1"), 0U);
-    reader.act("do 0");
+    reader.act("do 2");
     EXPECT_EQ(reader.drawn("x=1"), 4U) << "on the three servers, and on the client";
     EXPECT_EQ(reader.drawn("done"), 1U);
-    reader.act("section 3");
+    reader.act("section 13");
     EXPECT_EQ(reader.drawn("x=1"), 1U);
     EXPECT_EQ(reader.drawn("x=2"), 1U);
     EXPECT_EQ(reader.drawn("x=3"), 3U);
     EXPECT_EQ(reader.drawn("client waits") + reader.drawn("done"), 2U);
-    reader.act("do 3");
+    reader.act("do 13");
     EXPECT_EQ(reader.drawn("x=1"), 0U);
   }
 }
@@ -136,25 +139,25 @@ TEST(FrontDoor, EachServerShowsItsValueAndEachClientWhatItHears) {
 TEST(FrontDoor, TheReadAtTheCrashedServerWaitsUntilItIsBack) {
   Reader reader = front_door();
   reader.room.calm = true;
-  reader.act("do 1");
+  reader.act("do 3");
   EXPECT_EQ(reader.drawn("client waits"), 1U);
-  reader.act("section 2");
+  reader.act("section 5");
   EXPECT_EQ(reader.view().requests[1].outcome, sim::Outcome::kOk);
 }
 
 TEST(FrontDoor, NoWordAppearsBeforeItIsTaught) {
   // Each word, with the section that teaches it.
   using Taught = std::vector<std::pair<std::string, std::size_t>>;
-  const Taught english = {{"lead", 2},  {"majority", 3}, {"term", 9},    {"log", 9},
-                          {"entry", 9}, {"commit", 9},   {"applied", 9}, {"put", 9},
-                          {"vote", 5},  {"candidate", 9}};
-  const Taught chinese = {{"领导", 2}, {"多数", 3}, {"任期", 9},
-                          {"日志", 9}, {"提交", 9}, {"候选", 9}};
+  const Taught english = {{"lead", 6},   {"majority", 7},  {"term", 18},    {"log", 99},
+                          {"entry", 99}, {"commit", 99},   {"applied", 99}, {"put", 99},
+                          {"vote", 11},  {"candidate", 99}};
+  const Taught chinese = {{"领导", 6},  {"多数", 7},  {"任期", 18},
+                          {"日志", 99}, {"提交", 99}, {"候选", 99}};
   for (const bool in_chinese : {false, true}) {
     const words::LanguageScope scope(in_chinese ? words::Language::kChinese
                                                 : words::Language::kEnglish);
     Reader reader = front_door(in_chinese ? "zh/" : "");
-    for (std::size_t section = 0; section < 6; ++section) {
+    for (std::size_t section = 0; section < 20; ++section) {
       std::string seen;
       for (const char* act : {"section ", "do ", "do "}) {
         reader.act(act + std::to_string(section));
@@ -170,6 +173,38 @@ TEST(FrontDoor, NoWordAppearsBeforeItIsTaught) {
             << word << " in " << section;
     }
   }
+}
+
+Reader in_beats() { return Reader(text_of("lessons/01-first-election.md"), "lessons/01"); }
+
+TEST(Beats, AWrongAnswerGetsAnotherTryAlsoInTheNextTab) {
+  Reader reader = in_beats();
+  reader.room.calm = true;
+  reader.act("answer 0 0");
+  EXPECT_TRUE(reader.shows("why-0", "Try again") && reader.shows("turn", "disabled"));
+  reader.live = must(live_article(text_of("lessons/01-first-election.md"), "lessons/01",
+                                  reader.measure, reader.memory));
+  reader.wait(0);
+  EXPECT_EQ(reader.frame.chosen, std::vector<std::string>{"0 0"});
+  reader.act("answer 0 1");
+  EXPECT_TRUE(reader.shows("why-0", "Right."));
+  EXPECT_FALSE(reader.shows("turn", "disabled"));
+  EXPECT_EQ(reader.memory.learnt().lessons.at("01").questions.begin()->second.answers.size(), 1U);
+}
+
+TEST(Beats, NextDuringAMovementOnlyEndsIt) {
+  Reader reader = front_door();
+  reader.act("section 11");
+  reader.act("next 12");
+  EXPECT_EQ(reader.frame.section, 11U);
+  reader.act("next 12");
+  EXPECT_EQ(reader.frame.section, 12U);
+}
+
+TEST(Beats, AStepThatIsLookedUpIsNoProgress) {
+  Reader reader = front_door();
+  for (const char* line : {"look-up", "section 11", "finish"}) reader.act(line);
+  EXPECT_TRUE(reader.memory.learnt().lessons.empty());
 }
 
 TEST(Reading, TheOutcomeOfAnAnswerIsToldInWordsAlsoAfterAReload) {
@@ -190,7 +225,7 @@ TEST(Reading, ThePictureGlidesToWhereAStillOneStandsInBothThemes) {
     Reader moving(text_of("lessons/03-one-write.md")), calm(text_of("lessons/03-one-write.md"));
     moving.room.dark = calm.room.dark = dark;
     calm.room.calm = true;
-    for (Reader* reader : {&moving, &calm}) reader->act("section 2");
+    for (Reader* reader : {&moving, &calm}) reader->act("section 5");
     EXPECT_NE(moving.frame.picture, calm.frame.picture);
     moving.wait(10);
     EXPECT_FALSE(moving.frame.moving);
@@ -344,6 +379,8 @@ void expect_playable(const std::string& path) {
     for (const lesson::Predict* question : section.questions)
       EXPECT_TRUE(reader.shows("why-" + std::to_string(question->index), "Right."));
   }
+  // On a page that scrolls, the script reports when its end comes into sight.
+  if (!has_beats((*outline)->lesson)) reader.act("finish");
   EXPECT_TRUE(reader.memory.learnt().lessons.at("it").finished);
   if (!(*outline)->lesson.way_in) return;
   presenting::Inside inside = must(presenting::look_inside((*outline)->lesson));

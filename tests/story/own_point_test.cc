@@ -90,7 +90,7 @@ TEST(OwnPoint, AValueThatNothingHasSetMakesNoLesson) {
 session::Recording recording_of_own_core() {
   const session::RunOutcome outcome = session::run_scenario_text(
       "until leader any\nput x 1\ntick 6\ncrash leader\nuntil leader any\nput x 2\ntick 8\n",
-      "test", {.core = "python3 " + in_source_tree("assets/cores/raft.py")});
+      "test", {.seed = {}, .core = "python3 " + in_source_tree("assets/cores/raft.py")});
   // A recording that is read again cannot start its program.
   return session::decode_recording(session::encode_recording(outcome.session->recording()), "test")
       ->recording;

@@ -11,6 +11,7 @@ CODE_COLUMNS = 40  # of the pane, 448 pixels wide; what is longer is cut, not wr
 
 WORDS_A_MINUTE = 180
 SECONDS_A_STEP = 10
+SECONDS_A_BEAT = 3  # for its movement
 
 FENCE = re.compile(r"^(```+)\s*(.*?)\s*$")
 OPTION = re.compile(r"^- \[[ xX]\]\s*(.*)$")
@@ -18,7 +19,7 @@ OPTION = re.compile(r"^- \[[ xX]\]\s*(.*)$")
 
 class Step:
     def __init__(self):
-        self.words, self.cut = 0, []
+        self.words, self.cut, self.paragraphs = 0, [], 0
 
 
 def width(text):
@@ -51,7 +52,8 @@ def take(step, info, lines, line):
         step.words += len(" ".join(lines).split())
     elif info == "raft step":
         step.words += len(" ".join(text for text in lines if not text.startswith(("stop:", "hit:"))).split())
-    elif info not in ("raft", "raft do", "raft hidden", "raft notes", "raft wall", "raft page", "raft opening", "goal", "hint", "focus"):
+    elif info not in ("raft", "raft do", "raft hidden", "raft notes", "raft wall", "raft page", "raft opening", "raft answers", "goal",
+                      "hint", "focus"):
         step.words += len(" ".join(lines).split())
         step.cut += [line + i for i, code in enumerate(lines, 1) if width(code) > CODE_COLUMNS]
 
@@ -79,12 +81,14 @@ def steps(text):
         comment = comment or line.startswith("<!--")
         if not comment and found:
             found[-1].words += len(line.removeprefix("## ").split())
+            found[-1].paragraphs += bool(line) and not line.startswith(("## ", "- ")) and not lines[number - 2]
         comment = comment and "-->" not in line
     return found
 
 
-def minutes(found):
-    return sum(step.words for step in found) / WORDS_A_MINUTE + len(found) * SECONDS_A_STEP / 60
+def minutes(found, has_beats):
+    seconds = sum(SECONDS_A_STEP + has_beats * step.paragraphs * SECONDS_A_BEAT for step in found)
+    return sum(step.words for step in found) / WORDS_A_MINUTE + seconds / 60
 
 
 def stated(text):
@@ -108,7 +112,7 @@ def check(root):
             problems += [Problem(path, line, f"the pane cuts code behind column {CODE_COLUMNS}") for line in step.cut]
         line, says = stated(text)
         if folder == "lessons":
-            takes = minutes(found)
+            takes = minutes(found, "\nbeats: yes\n" in text)
             if not takes - 0.5 <= says <= takes + 1.5:
                 problems.append(Problem(path, line, f"it says {says} minutes, and takes {takes:.1f}"))
         elif (root / "lessons" / name).is_file():

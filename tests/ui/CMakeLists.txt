@@ -28,6 +28,7 @@ raftarium_test(ui_test
   compare_test.cc
   console_words_test.cc
   contrast_test.cc
+  course_test.cc
   cover_test.cc
   cutting_test.cc
   dialogs_fit_test.cc

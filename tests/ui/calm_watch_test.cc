@@ -139,16 +139,14 @@ TEST(CalmWatch, TheChartOfLatenciesCountsOnlyWrites) {
   EXPECT_TRUE(h.draws("ticks, 3 writes"));
 }
 
-TEST(CalmWatch, ALectureIsInSightAfterEitherList) {
-  for (const Action list : {action::kLessons, action::kPuzzles}) {
-    Harness h(started(), 1280, 720);
-    ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/01-first-election.md")));
-    h.app().perform(list);
-    h.key(key::kF1);
-    ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/lecture.playlist")));
-    h.frame(2);
-    EXPECT_FALSE(h.state().shown.has_list() || h.has("menu:File"));
-  }
+TEST(CalmWatch, ALectureIsInSightAfterTheCourse) {
+  Harness h(started(), 1280, 720);
+  ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/01-first-election.md")));
+  h.app().perform(action::kLessons);
+  h.key(key::kF1);
+  ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/lecture.playlist")));
+  h.frame(2);
+  EXPECT_FALSE(h.state().shown.has(Show::kCourse) || h.has("menu:File"));
 }
 
 TEST(CalmWatch, EachPaneClosesWithItsCrossAndWithEscape) {
@@ -160,9 +158,7 @@ TEST(CalmWatch, EachPaneClosesWithItsCrossAndWithEscape) {
     Harness h(with_leader(), width, 768);
     h.state().pane_open = false;
     for (const Closable& pane : {Closable{key::k1, "pane.close", "pane.close"},
-                                 {key::kF3, "faults.close", "pane.close"},
-                                 {key::kF2, "lessons.close", "lessons.close"},
-                                 {key::kF7, "puzzles.close", "puzzles.close"}}) {
+                                 {key::kF3, "faults.close", "pane.close"}}) {
       const std::string cross = width > 1024 ? pane.cross : pane.cross_if_tabbed;
       for (const bool by_key : {false, true}) {
         h.key(pane.opening_key);

@@ -114,7 +114,7 @@ TEST_F(Detour, SearchesInTheLanguageOfTheWindow) {
 }
 
 TEST_F(Detour, EachLessonCanBeFoundByTheTitleOfAStep) {
-  const lesson::WordSearch& lessons = lecture.lessons();
+  const lesson::WordSearch& lessons = h.app().part<Guide>().search();
   ASSERT_GT(lessons.entries().size(), 40U);
   for (std::size_t i = 0; i < lessons.entries().size(); ++i) {
     const auto all = lessons.find(lessons.entries()[i].steps.front().title);

@@ -18,6 +18,7 @@
 #include "app/teaching/progress/text.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
+#include "tests/ui/student.h"
 
 namespace ui {
 namespace {
@@ -83,7 +84,7 @@ class LearningTest : public testing::Test {
 TEST_F(LearningTest, AnAnswerIsRememberedOnceWithWhatWasWrong) {
   open(path_of(kFirst));
   EXPECT_TRUE(learnt().empty()) << "to look at it is not to begin it";
-  press("lesson.next");
+  while (walk().asked() == nullptr) press("lesson.next");
   press("lesson.choice:1");
   ASSERT_TRUE(learnt().lessons.contains(kFirst));
   const progress::LessonLearnt& lesson = learnt().lessons.at(kFirst);
@@ -135,6 +136,7 @@ TEST_F(LearningTest, AQuitInTheMiddleOfATaskKeepsItsStepAndItsAnswer) {
   h.app().part<Guide>().pass_to(3);
   h.frame(3);
   press("lesson.choice:2");
+  read_on_in_step(h);
   press("lesson.move:1");
   ASSERT_EQ(walk().waits(), lesson::Waits::kGoal);
   press("guide.close");
@@ -148,9 +150,9 @@ TEST_F(LearningTest, AQuitInTheMiddleOfATaskKeepsItsStepAndItsAnswer) {
 
 TEST_F(LearningTest, ASkippedQuestionIsNotAnswered) {
   open(path_of(kFirst));
-  press("lesson.next");
-  ASSERT_NE(walk().asked(), nullptr);
+  while (walk().asked() == nullptr) press("lesson.next");
   press("lesson.show");  // without an answer
+  read_on_in_step(h);
   press("lesson.next");
   EXPECT_EQ(learnt().lessons.at(kFirst).step, 3u);
   EXPECT_TRUE(learnt().lessons.at(kFirst).questions.empty());
@@ -166,27 +168,25 @@ TEST_F(LearningTest, BeforeAnAudienceNothingIsRemembered) {
   EXPECT_TRUE(learnt().empty());
 }
 
-TEST_F(LearningTest, TheListShowsHowFarOneIsAndWhatComesNext) {
+TEST_F(LearningTest, TheCourseShowsHowFarOneIsAndWhatComesNext) {
   h.key(key::kF2);
   h.frame(3);
-  EXPECT_TRUE(h.draws("Begin here: What Raft is for"));
+  EXPECT_TRUE(h.draws("Begin") && h.draws("What Raft is for"));
   h.key(key::kF2);
   open(path_of(kFirst));
-  press("lesson.next");
-  press("lesson.choice:2");
-  press("lesson.next");
+  while (walk().step() < 2) press(next_button_of_student(h));
   h.key(key::kF2);
   h.frame(3);
-  EXPECT_TRUE(h.draws("Go on: First election"));
-  EXPECT_TRUE(h.draws("step 3 of 7"));
-  EXPECT_TRUE(h.draws("1 of 3 right"));
-  EXPECT_FALSE(h.has("lessons.again"));
+  EXPECT_TRUE(h.draws("Go on") && h.draws("First election"));
+  EXPECT_TRUE(h.draws("Lesson 1 · step 3 of 7"));
+  EXPECT_FALSE(h.has("course.again"));
   // The lesson continues at that step, with its own run.
   const sim::Position here = h.session().position();
   const std::string digest = h.session().cluster().digest().text();
   ASSERT_TRUE(h.app().files().start(5, 3));
+  h.key(key::kF2);
   h.frame(2);
-  ASSERT_TRUE(h.click("lessons.next"));
+  ASSERT_TRUE(h.click("course.go_on"));
   h.frame(3);
   ASSERT_NE(h.app().part<Guide>().lesson(), nullptr);
   EXPECT_EQ(walk().step(), 2u);
@@ -199,8 +199,10 @@ TEST_F(LearningTest, BehindAFinishedLessonComesTheFollowing) {
   h.key(key::kF2);
   h.frame(3);
   const lesson::Loaded following = lesson::load_lesson(path_of("04-leader-dies"));
-  EXPECT_TRUE(h.draws("Next: " + following.parsed.lesson->title));
+  ASSERT_TRUE(h.draws(following.parsed.lesson->title));
   EXPECT_EQ(h.app().why_off(action::kLessonGoOn), "There is no unfinished lesson");
+  press("course.go_on");
+  EXPECT_EQ(walk().lesson().title, following.parsed.lesson->title);
 }
 
 TEST_F(LearningTest, WrongAnswersAreAskedAgainAfterDays) {
@@ -208,7 +210,7 @@ TEST_F(LearningTest, WrongAnswersAreAskedAgainAfterDays) {
   h.key(key::kF2);
   h.frame(3);
   EXPECT_TRUE(h.draws("2 questions to ask again"));
-  ASSERT_TRUE(h.click("lessons.again"));
+  ASSERT_TRUE(h.click("course.again"));
   h.frame(3);
   const auto all = questions(walk().lesson());
   EXPECT_EQ(walk().asked(), all[0].predict);
@@ -225,9 +227,9 @@ TEST_F(LearningTest, WrongAnswersAreAskedAgainAfterDays) {
   EXPECT_TRUE(h.draws("Asked again tomorrow"));
   EXPECT_TRUE(h.app().part<Learning>().to_ask_again().empty());
   press("again.next");
-  EXPECT_TRUE(h.state().shown.has(Show::kLessonList));
+  EXPECT_TRUE(h.state().shown.has(Show::kCourse));
   EXPECT_EQ(h.app().part<Learning>().round(), nullptr);
-  EXPECT_FALSE(h.has("lessons.again"));
+  EXPECT_FALSE(h.has("course.again"));
 }
 
 TEST_F(LearningTest, WhatIsPassedIsAskedAnotherTime) {
@@ -264,12 +266,13 @@ TEST_F(LearningTest, ASolvedPuzzleIsRememberedWithItsFewestMoves) {
   };
   solve({"campaign n3", "deliver vote n3->n1", "deliver vote n3->n2", "deliver vote-reply n2->n3"});
   EXPECT_EQ(h.app().part<Learning>().memory().best("01-polite-voter"), 4u);
-  h.app().perform(action::kPuzzles);
+  h.app().perform(action::kLessons);
   h.frame(3);
-  EXPECT_TRUE(h.draws("3 moves, you took 4"));
+  ASSERT_TRUE(h.hover("course.puzzle:01-polite-voter"));
+  EXPECT_TRUE(h.frames_until(90, [&] { return h.draws("Solved. Your best number of moves: 4"); }));
+  h.app().perform(action::kLessons);
   solve({"campaign n3", "deliver vote n3->n2", "deliver vote-reply n2->n3"});
   EXPECT_EQ(h.app().part<Learning>().memory().best("01-polite-voter"), 3u);
-  EXPECT_TRUE(h.draws("3 moves"));
   ASSERT_TRUE(h.app().part<Learning>().memory().forget());
   h.frame(3);
   EXPECT_TRUE(learnt().empty()) << "what still stands there is not learnt anew";
@@ -328,7 +331,7 @@ TEST_F(LearningInASmallWindowTest, AQuestionIsAskedAgainInThePane) {
   EXPECT_EQ(h.words_over_words(), std::vector<std::string>{});
   h.key(key::kF2);
   h.frame(3);
-  EXPECT_TRUE(h.has("lessons.again"));
+  EXPECT_TRUE(h.has("course.again"));
   EXPECT_EQ(h.words_over_words(), std::vector<std::string>{});
 }
 

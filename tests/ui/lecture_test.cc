@@ -52,7 +52,8 @@ using Place = presenting::Lecture::Place;
 TEST_F(LectureWindow, ANewLecturerGetsThroughByClicks) {
   Harness h(started(), 1440, 900);
   h.key(key::kF2);
-  ASSERT_TRUE(h.click("lesson.open:lecture"));
+  ASSERT_TRUE(h.click("course.teach"));
+  ASSERT_TRUE(h.click("welcome.lecture:lecture"));
   ASSERT_TRUE(h.click("notes.open_wall"));
   EXPECT_TRUE(h.state().presenter.wall);
   presenting::Lecture& lecture = *h.app().part<Lecture>().now();

@@ -47,16 +47,6 @@ TEST(Lecturing, TheFirstTabLeavesTheFieldThatADialogBeginsIn) {
   EXPECT_EQ(h.state().dialog.nodes, "7");
 }
 
-TEST(Lecturing, EachListKeyShowsItsListAfterTheOther) {
-  Harness h(started());
-  for (const Action action :
-       {action::kPuzzles, action::kLessons, action::kPuzzles, action::kLessons}) {
-    h.app().perform(action);
-    EXPECT_EQ(h.state().shown.has(Show::kLessonList), action == action::kLessons);
-    EXPECT_EQ(h.state().shown.has(Show::kPuzzleList), action == action::kPuzzles);
-  }
-}
-
 TEST(Lecturing, LinksLeadToTheAddressInTheSettings) {
   Harness h(with_leader());
   h.app().perform(action::kSettings);

@@ -36,14 +36,14 @@ class LessonScreen : public testing::Test {
     ASSERT_TRUE(opened) << opened.error().message;
     h.frame(3);
   }
-  // The step counts from 1.
+  // Goes to the first question or task of the step, which counts from 1.
   void open_lesson(const std::string& number, std::size_t step = 1) {
     for (const std::string& path :
          std::vector(*lesson::lessons_in(in_source_tree("lessons"), false))) {
       if (lesson::name_of(path).starts_with(number)) open(path);
     }
     h.app().part<Guide>().pass_to(step - 1);
-    h.frame(3);
+    read_on_in_step(h);
   }
   // Scrolls to the widget first, if the pane is too low for it.
   void click(const std::string& name) {
@@ -52,8 +52,10 @@ class LessonScreen : public testing::Test {
     h.frame(3);
   }
   void finish_step() {
-    for (int i = 0; i < 20 && walk().waits() != lesson::Waits::kNothing; ++i)
+    for (int i = 0; i < 20 && walk().waits() != lesson::Waits::kNothing; ++i) {
       click(next_button_of_student(h));
+      read_on_in_step(h);
+    }
   }
   std::string all_text() {
     std::string all;
@@ -190,6 +192,7 @@ TEST_F(LessonScreen, AClickOnTheMarkedNodeMessageOrLineMakesTheMove) {
        {std::tuple{"00", 2U, "node:n1"}, {"00", 3U, "lesson.cut"}, {"03", 4U, "message:"}}) {
     open_lesson(lesson, step);
     if (walk().asked() != nullptr) click("lesson.show");
+    read_on_in_step(h);
     std::string name = target;
     for (const sim::MessageView& message : h.view().messages) {
       if (name == "message:" && message.from.node.value == 3)
@@ -224,7 +227,9 @@ TEST_F(LessonScreen, AWrongMoveShowsWhatItBrings) {
 }
 
 TEST_F(LessonScreen, AnOwnWayGetsItsVerdictWithoutAReplay) {
-  open_lesson("01", 4);
+  open(in_source_tree("tests/lesson/without_beats/01-first-election.md"));
+  h.app().part<Guide>().pass_to(3);
+  h.frame(3);
   click("lesson.choice:2");
   h.app().commands().run({"deliver vote-reply n4->n3"});
   h.frame(3);
@@ -236,7 +241,9 @@ TEST_F(LessonScreen, AnOwnWayGetsItsVerdictWithoutAReplay) {
 }
 
 TEST_F(LessonScreen, APausedMovementDoesNotShowTheHeadlineOfItsEnd) {
-  open_lesson("00", 4);
+  open(in_source_tree("tests/lesson/without_beats/00-what-raft-is-for.md"));
+  h.app().part<Guide>().pass_to(3);
+  h.frame(3);
   h.app().part<Guide>().set_moves(true);
   click("lesson.move:1");
   h.key(key::kSpace);
@@ -275,7 +282,8 @@ TEST_F(LessonScreenAt1438, Lesson1HasItsTimersInThePictureAndCountsThreeVotes) {
   for (const picture::Node& node : shown().content().nodes) EXPECT_GT(node.timer, 0);
   EXPECT_TRUE(h.has("lesson.choice:1"));
   EXPECT_THAT(all_text(), Not(HasSubstr("Node page")));
-  open_lesson("01", 5);
+  h.app().part<Guide>().pass_to(4);
+  h.frame(3);
   ASSERT_EQ(shown().content().counts.size(), 1U);
   EXPECT_EQ(shown().content().counts.front().have, 3U);
 }

@@ -198,10 +198,10 @@ TEST_F(LessonPaneTest, AHiddenMistakeIsHiddenUntilTheEnd) {
   EXPECT_NE(words_of_commands().find("lie"), std::string::npos) << words_of_commands();
 }
 
-TEST_F(LessonPaneTest, OpensFromTheListAndCloses) {
+TEST_F(LessonPaneTest, GivesWayToTheCourseAndCloses) {
   h.key(key::kF2);
   h.frame(3);
-  EXPECT_TRUE(h.state().shown.has(Show::kLessonList));
+  EXPECT_TRUE(h.state().shown.has(Show::kCourse));
   EXPECT_FALSE(h.has("lesson.next"));
   h.key(key::kF2);
   h.frame(3);

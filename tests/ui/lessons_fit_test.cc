@@ -130,12 +130,12 @@ TEST(GuideFits, Slider) {
   });
 }
 
-TEST(GuideFits, LessonList) {
-  expect_panel_fits("###lessons", [](Harness& h) { h.app().perform(action::kLessons); });
+TEST(GuideFits, Course) {
+  expect_panel_fits("###course", [](Harness& h) { h.app().perform(action::kLessons); });
 }
 
-TEST(GuideFits, PuzzleList) {
-  expect_panel_fits("###puzzles", [](Harness& h) { h.app().perform(action::kPuzzles); });
+TEST(GuideFits, CourseHeader) {
+  expect_panel_fits("###course_header", [](Harness& h) { h.app().perform(action::kLessons); });
 }
 
 TEST(GuideFits, LessonBar) {

@@ -13,6 +13,7 @@
 #include "app/teaching/lesson/library.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
+#include "tests/ui/student.h"
 
 namespace ui {
 namespace {
@@ -204,20 +205,22 @@ TEST_F(MovingLesson, EndsInTheStateOfARunThatJumps) {
   EXPECT_EQ(moved, digest(false));
 }
 
-// Each refusal is told long enough to be read.
+// Each refusal is shown long enough to be read.
 TEST_F(MovingLesson, MessagesThatAreDeliveredOneByOneAreSeenOneByOne) {
   open_lesson("08-walking-back");
   h.app().part<Guide>().pass_to(3);
+  h.app().part<Guide>().pass_until([](const auto& walk) { return walk.asked() != nullptr; });
   h.frame(3);
   ASSERT_EQ(walk().shown_step().title, "Step by step");
-  ASSERT_TRUE(h.click("lesson.choice:2"));
+  ASSERT_TRUE(h.click(next_button_of_student(h)));
   ASSERT_TRUE(run().movement);
-  const std::uint64_t before = h.session().position().events;
-  std::map<std::uint64_t, int> refusals;  // frames by event
+  std::uint64_t newest = 0;
+  for (const sim::MessageView& one : h.view().messages) newest = std::max(newest, one.id);
+  std::map<std::uint64_t, int> refusals;  // frames by message
   while (h.app().playback().moves()) {
-    const std::string told = h.app().part<Guide>().picture().words().headline;
-    const std::uint64_t event = presenting::caption_of(h.session()).event;
-    if (event > before && told.find("refuses") != std::string::npos) ++refusals[event];
+    for (const picture::Message& one : h.app().part<Guide>().picture().content().messages) {
+      if (one.kind == picture::MessageKind::kDoesNotFit && one.id > newest) ++refusals[one.id];
+    }
     h.frame();
   }
   EXPECT_EQ(refusals.size(), 3u) << "the first was the learner's task";

@@ -105,16 +105,16 @@ TEST_F(PuzzlePaneTest, WhatAMoveSendsFliesToWhereItWaits) {
 }
 
 TEST_F(PuzzlePaneTest, KeepsItsMovesWhileOneLooksElsewhere) {
-  h.key(key::kF7);
+  h.key(key::kF2);
   h.frame(3);
-  const std::string row = "puzzle.open:" + h.app().part<Puzzling>().puzzles()[2].name;
+  const std::string row = "course.puzzle:01-polite-voter";
   ASSERT_TRUE(h.click(row));
   h.frame(3);
-  make("campaign n1");
+  make("campaign n3");
   ASSERT_TRUE(h.click("guide.tools") && h.click("lesson.bar"));
   h.frame(3);
   EXPECT_TRUE(h.has("puzzle.next"));
-  h.key(key::kF7);
+  h.key(key::kF2);
   h.frame(3);
   ASSERT_TRUE(h.click(row));
   h.frame(3);
@@ -200,20 +200,6 @@ TEST_F(PuzzlePaneTest, TheLastHintTellsHowFarItIs) {
   make("campaign n2");
   EXPECT_TRUE(h.frames_until(
       2000, [this] { return h.draws("The goal can no longer be reached from here."); }));
-}
-
-TEST_F(PuzzlePaneTest, AllAreInTheListAndOpen) {
-  h.key(key::kF7);
-  h.frame(3);
-  const auto& puzzles = h.app().part<Puzzling>().puzzles();
-  EXPECT_EQ(puzzles.size(), 31u);
-  ASSERT_TRUE(h.click("puzzle.open:" + puzzles[4].name));
-  h.frame(3);
-  ASSERT_NE(h.app().part<Puzzling>().puzzle(), nullptr);
-  EXPECT_EQ(h.app().part<Puzzling>().puzzle()->path(), puzzles[4].path);
-  h.app().perform(action::kPuzzleClose);
-  h.frame(2);
-  EXPECT_EQ(h.app().part<Puzzling>().puzzle(), nullptr);
 }
 
 }  // namespace

@@ -209,7 +209,7 @@ class RandomUser {
   }
 
   void take_detour() {
-    const auto& lesson = one_of(h_.app().part<Lecture>().lessons().entries());
+    const auto& lesson = one_of(h_.app().part<Guide>().search().entries());
     const TakeDetour detour{lesson.path, static_cast<std::size_t>(rng_.below(lesson.steps.size()))};
     done_ += "detour to lesson " + lesson.number + " step " + std::to_string(detour.step) + ", ";
     carry_out(detour, h_.app());
@@ -344,7 +344,10 @@ class RandomUser {
     // From a problem, some actions lead to Practice although they name Draw logs, and the reverse.
     if (window == nullptr || !window->opens || h_.app().part<SettingUp>().practice() != nullptr)
       return;
-    if (action == action::kLessons && offers_detours(h_.app())) return;
+    // Beside the class picture, its key offers detours or lectures.
+    if (action == action::kLessons &&
+        (offers_detours(h_.app()) || h_.state().shown.has(Show::kDemo)))
+      return;
     if (!h_.state().shown.has(*window->opens)) wanted_ = window->opens;
   }
 

@@ -54,7 +54,7 @@ class TwoPlaces {
     page_.emplace(std::move(outline), "", measure_, memory_);
   }
 
-  // Compares them at each open question and at the end of each step. Returns the last marks.
+  // Compares them at each open question and at the end of each beat. Returns the last marks.
   MarkSet compare() {
     for (;; h_.app().part<Guide>().next()) {
       const lesson::Walkthrough& walk = h_.app().part<Guide>().lesson()->walk();
@@ -80,10 +80,19 @@ class TwoPlaces {
   void read_up_to(const lesson::Walkthrough& walk) {
     for (; section_ < sections_.size() && sections_[section_].step <= walk.step(); ++section_) {
       const presenting::Section& section = sections_[section_];
+      const auto is_earlier_beat = [&](const presenting::Section& one) {
+        return one.step == section.step && one.sentence != nullptr && &one < &section;
+      };
+      const auto beat = static_cast<std::size_t>(std::ranges::count_if(sections_, is_earlier_beat));
+      if (section.step == walk.step() && section.sentence != nullptr &&
+          walk.shown_step().beats.at(beat) > walk.shown_beat().first)
+        return;
       act("section", section_);
       for (const lesson::Predict* question : section.questions) {
         if (walk.asked() != nullptr && walk.asked()->index == question->index) return;
-        act("answer", question->index);
+        const auto right = std::ranges::find(question->choices, true, &lesson::Choice::right);
+        act("answer " + std::to_string(question->index),
+            static_cast<std::size_t>(right - question->choices.begin()));
       }
       for (std::size_t i = 0; section.task && i < section.stretches.size(); ++i)
         act("do", section_);

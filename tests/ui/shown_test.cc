@@ -47,8 +47,7 @@ constexpr std::array<WayTo, static_cast<std::size_t>(Show::kCount)> kWaysTo = {{
     {Show::kPuzzle, "Puzzle", {}, "assets/puzzles/01-polite-voter.md", "puzzle.hint"},
     {Show::kAllTools, "AllTools", action::kAllTools, "lessons/07-heal.md", "lesson.bar"},
     {Show::kComparison, "Comparison", action::kCompare, nullptr, "compare.stage.A"},
-    {Show::kLessonList, "LessonList", action::kLessons, nullptr, "lesson.open:"},
-    {Show::kPuzzleList, "PuzzleList", action::kPuzzles, nullptr, "puzzle.open:"},
+    {Show::kCourse, "Course", action::kLessons, nullptr, "course.lesson:"},
     {Show::kDemo, "Demo", action::kDemo},
     {Show::kNotes, "Notes", action::kNotes},
     {Show::kLecture, "Lecture", {}, "lessons/lecture.playlist"},
@@ -81,8 +80,7 @@ class PairWalker {
     if (before.has(way.show)) return;  // as the notes are in a lecture
     // A lecture has a list of its own, which detour_test.cc tries.
     // Beside the class picture, its key offers detours or lectures.
-    if (way.show == Show::kLessonList && (offers_detours(h_.app()) || shown().has(Show::kDemo)))
-      return;
+    if (way.show == Show::kCourse && (offers_detours(h_.app()) || shown().has(Show::kDemo))) return;
     const Belongings had = belongings();
     story_may_go_ = false;
     const std::string refusal = go(way);
@@ -288,7 +286,8 @@ TEST(ShownTable, NoWayLeadsToThingsThatExcludeEachOther) {
       EXPECT_FALSE(shown.hides_run() && shown.has(on_run));
     EXPECT_NE(shown.hides_run(), shown.why_not(Use::kRun).empty());
     EXPECT_FALSE(shown.has(Show::kStep) && (shown.has(Show::kLesson) || shown.has(Show::kPuzzle)));
-    EXPECT_FALSE(shown.has(Show::kDemo) && (shown.has_list() || shown.has(Show::kComparison)));
+    EXPECT_FALSE(shown.has(Show::kDemo) &&
+                 (shown.has(Show::kCourse) || shown.has(Show::kComparison)));
   }
 }
 

@@ -13,11 +13,11 @@ namespace {
 
 class StoryFields : public ::testing::Test {
  protected:
-  void open(const std::string& lesson) {
+  void open(const std::string& lesson, const std::string& from = "lessons/") {
     std::filesystem::remove_all(folder);
     std::filesystem::create_directories(folder);
     h.state().folder = folder;
-    first = *files::read_file(in_source_tree("lessons/" + lesson + ".md"), 99'999);
+    first = *files::read_file(in_source_tree(from + lesson + ".md"), 99'999);
     ASSERT_TRUE(files::write_file(folder + "/mine.md", first));
     ASSERT_TRUE(h.app().open_file(folder + "/mine.md"));
     h.frame(2);
@@ -76,7 +76,7 @@ TEST_F(StoryFields, UndoTakesBackOneWordAndShiftDeleteCuts) {
 }
 
 TEST_F(StoryFields, SavingWhileTypingChangesNoParagraph) {
-  open("01-first-election");
+  open("01-first-election", "tests/lesson/without_beats/");
   press({"story.for:Readers"});
   append("story.readers", " One ");
   EXPECT_EQ(saved(), first_with("nobody leads.", "nobody leads. One"));
@@ -132,7 +132,7 @@ TEST_F(StoryFields, CutWordsKeepTheirStyleAndTheFieldHasItsOwnUndo) {
 }
 
 TEST_F(StoryFields, TheStageShowsThePressThatIsEditedAndAClickPointsInIt) {
-  open("01-first-election");
+  open("01-first-election", "tests/lesson/without_beats/");
   choose(6);
   EXPECT_THAT(words_in("###stage"), testing::HasSubstr("By these rules"));
   press({"story.headline:2"});

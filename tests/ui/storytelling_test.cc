@@ -188,13 +188,13 @@ TEST_F(StoryMode, ThePreviewPlaysTheClassPictureWithTheWordsOfItsStep) {
     });
   };
   ASSERT_TRUE(h.app().part<Exporting>().plays());
-  // The picture moves first, and the sentence then shows with the write.
-  EXPECT_FALSE(previews(title));
+  // The picture moves under its sentence.
+  EXPECT_TRUE(previews(title));
   const scene::DisplayList first = h.app().part<Exporting>().preview(*h.app().gui().fonts);
   h.app().part<Exporting>().follow(2);
   EXPECT_FALSE(h.app().part<Exporting>().preview(*h.app().gui().fonts).looks_as(first));
   EXPECT_EQ(h.state().own<ExportState>().page, 3U);
-  for (int seconds = 2; seconds < 7 && !previews(title); ++seconds)
+  for (int seconds = 2; seconds < 7 && !previews("x=2"); ++seconds)
     h.app().part<Exporting>().follow(1);
   EXPECT_TRUE(previews(title) && previews("x=2"));
   h.app().part<Exporting>().follow(1000);

@@ -47,9 +47,17 @@ std::string next_button_of_student(Harness& h) {
   return h.has(move) ? move : "lesson.hint";
 }
 
+void read_on_in_step(Harness& h) {
+  const lesson::Walkthrough& walk = h.app().part<Guide>().lesson()->walk();
+  while (walk.waits() == lesson::Waits::kNothing &&
+         walk.shown_beat().end < walk.shown_step().parts.size())
+    h.app().part<Guide>().next();
+  h.frame(3);
+}
+
 bool scroll_to(Harness& h, const std::string& name) {
   if (!name.starts_with("puzzle.move") && !name.starts_with("lesson.move") &&
-      !name.starts_with("lesson.choice"))
+      !name.starts_with("lesson.choice") && name != "lesson.all")
     return h.has(name);
   ImGuiWindow* pane = ImGui::FindWindowByName(name[0] == 'p' ? "###puzzle" : "###lesson");
   for (int turn = 0; pane != nullptr && turn < 40; ++turn) {

@@ -3,6 +3,7 @@
 
 #include <cstdio>
 #include <fstream>
+#include <set>
 
 #include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
@@ -10,6 +11,7 @@
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/lessons/learning.h"
 #include "app/front_ends/window/state/lesson_run.h"
+#include "app/teaching/lesson/library.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
 
@@ -124,17 +126,37 @@ TEST_F(Wall, APlaylistBeginsWithAFreshCluster) {
   EXPECT_TRUE(shows(h.app().part<Lecture>().playlist()->scenes.front().title));
 }
 
-TEST(LessonList, HasChaptersWholeSentencesPicturesAndAllPlaylists) {
+TEST_F(Wall, NoShippedLessonHasMoreThanFourLinesOfProse) {
+  std::size_t most = 0;
+  const auto paths = lesson::lessons_in(in_source_tree("lessons"), false);
+  for (const std::string& path : *paths) {
+    ASSERT_TRUE(h.app().open_file(path));
+    h.frame(2);
+    const std::size_t presses = h.app().part<Lecture>().now()->script().presses.size();
+    for (std::size_t press = 0; press < presses; ++press) {
+      const story::Scene* scene =
+          h.app().part<Lecture>().now()->script().presses[press].in_outline();
+      std::string prose;
+      for (std::size_t i = 0; scene != nullptr && i < scene->text.size(); ++i) {
+        // A table is no prose.
+        if (scene->text[i].front().cell == characters::CellStart{})
+          prose += lesson::plain(scene->text[i]) + " ";
+      }
+      if (prose.size() < 160) continue;
+      ASSERT_TRUE(h.app().part<Lecture>().go_to(0, press));
+      std::set<float> lines;
+      for (const Fonts::Drawn& text : texts()) {
+        if (text.text.size() > 24 && prose.contains(text.text)) lines.insert(text.bottom);
+      }
+      EXPECT_LE(lines.size(), 4U) << path << ": " << prose;
+      most = std::max(most, lines.size());
+    }
+  }
+  EXPECT_GE(most, 3U) << "the lines were not found";
+}
+
+TEST(LessonPictures, EachLessonHasOne) {
   Harness h(started(), 1024, 768);
-  h.app().perform(action::kLessons);
-  h.frame(10);
-  EXPECT_TRUE(h.draws("A leader and its log"));
-  EXPECT_TRUE(h.has("lesson.open:running"));
-  std::string all;
-  for (const Fonts::Drawn& text : h.drawn())
-    all += text.pane == "###lessons" ? text.text + " " : "";
-  EXPECT_NE(all.find("Five equals choose one, without a judge."), std::string::npos) << all;
-  EXPECT_EQ(all.find("…"), std::string::npos) << all;
   const scene::RoughMeasure measure;
   for (const LessonEntry& entry : h.app().part<Guide>().lessons()) {
     scene::DisplayList list(measure);

@@ -95,8 +95,8 @@ TEST(Welcome, LessonZeroIsClickedToItsEndWithTheButtonsOfItsTasks) {
     h.frame(2);
     ASSERT_TRUE(h.click("welcome.learn"));
     const LessonRun& run = *h.app().part<Guide>().lesson();
-    // Six buttons of tasks, and five times Next.
-    for (int clicks = 0; clicks < 11; ++clicks) {
+    // Six buttons of tasks, and Next for each beat but the last.
+    for (std::size_t clicks = 0; clicks < 6 + run.walk().beats().size() - 1; ++clicks) {
       ASSERT_TRUE(h.frames_until(9000, [&] { return !run.movement; }));
       h.frame(30);
       ASSERT_EQ(run.error, "");
@@ -159,7 +159,7 @@ TEST(Welcome, AClickOnTheLeaderCrashesItAndTheNextLeadsAfterASkip) {
   ASSERT_TRUE(h.click("welcome.leader"));
   h.frame(2);
   EXPECT_EQ(h.view().node(first)->state, sim::NodeState::kDown);
-  EXPECT_TRUE(h.has("menu:File"));
+  EXPECT_TRUE(h.has("welcome.learn")) << "the crash plays on the first screen";
   // Each stop on the way is given up to three seconds to be read.
   EXPECT_TRUE(h.frames_until(60 * (6 + 3), [&] { return h.state().skipping; }));
   EXPECT_TRUE(h.frames_until(60 * (6 + 6), [&] { return h.view().leader.value != 0; }));

@@ -166,6 +166,7 @@ Phrase client_in_headline(const RequestView& request) {
 Phrase retry_words(const ClusterView& view, const RequestView& request) {
   const analysis::Wait wait = *analysis::wait_of(view, request);
   const Phrase client = client_in_headline(request), time = ticks_until(view, wait.until);
+  if (wait.is_endless(view.position.at)) return {};
   if (!wait.tries_again) return phrase("without an answer, {1} gives up in {2}", client, time);
   return request.backing_off || request.passage == sim::Passage::kRequestLost
              ? phrase("in {3}, {1} tries {2}", client, request.next, time)

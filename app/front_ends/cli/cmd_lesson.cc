@@ -301,13 +301,14 @@ Exit print_lessons_with(const std::string& words, const std::vector<std::string>
   }
   const lesson::WordSearch search(std::move(entries));
   const std::vector<lesson::WordSearch::Found> all = search.find(words);
-  if (all.empty()) message("no lesson has these words");
+  if (all.empty() || !all.front().answers) message(lesson::not_covered_words());
   for (const lesson::WordSearch::Found& found : all) {
     const lesson::WordSearch::Entry& entry = search.entries()[found.entry];
     const std::string name = lesson::name_of(entry.path), &step = entry.steps[found.step].title;
-    const json::Object line{{"lesson", name},     {"title", entry.head.title},
-                            {"file", entry.path}, {"step", std::uint64_t{found.step + 1}},
-                            {"step_title", step}, {"excerpt", found.excerpt}};
+    const json::Object line{{"lesson", name},          {"title", entry.head.title},
+                            {"file", entry.path},      {"step", std::uint64_t{found.step + 1}},
+                            {"step_title", step},      {"excerpt", found.excerpt},
+                            {"answers", found.answers}};
     print_line(json ? line.text()
                     : padded(name, 28) + " step " + padded(std::to_string(found.step + 1), 3) +
                           step);

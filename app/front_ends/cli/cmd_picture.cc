@@ -74,16 +74,17 @@ Result<ui::ShotOptions> shot_options(const Arguments& arguments) {
   return options;
 }
 
-// Reads --at step:N. The default is step 1.
-Result<std::uint64_t> lesson_step(const Arguments& arguments) {
-  const auto at = arguments.value("--at");
-  if (!at) return std::uint64_t{1};
+// Reads --at step:N or step:N.K, and returns the step and its beat. Both are 1 by default.
+Result<std::pair<std::uint64_t, std::uint64_t>> lesson_step(const Arguments& arguments) {
   constexpr std::string_view kStep = "step:";
-  const auto number = at->starts_with(kStep)
-                          ? scenario::to_number(std::string_view(*at).substr(kStep.size()))
-                          : std::nullopt;
-  if (!number) return bad_value("--at", "step:N for a lesson", *at);
-  return *number;
+  const std::string at = arguments.value("--at").value_or("step:1");
+  const std::size_t dot = std::min(at.find('.'), at.size());
+  const auto step = at.starts_with(kStep)
+                        ? scenario::to_number(at.substr(kStep.size(), dot - kStep.size()))
+                        : std::nullopt;
+  const auto beat = scenario::to_number(dot == at.size() ? "1" : at.substr(dot + 1));
+  if (!step || !beat) return bad_value("--at", "step:N for a lesson, or step:N.K for a beat", at);
+  return std::pair(*step, *beat);
 }
 
 }  // namespace
@@ -93,8 +94,8 @@ Result<Exit> shot_command(const Arguments& arguments) {
   const std::string& out = arguments.rest()[1];
   RAFT_TRY_ASSIGN(const auto options, shot_options(arguments));
   if (files::names_lesson(file)) {
-    RAFT_TRY_ASSIGN(const std::uint64_t step, lesson_step(arguments));
-    return exit_of(ui::render_lesson_png(file, step, options, out));
+    RAFT_TRY_ASSIGN(const auto at, lesson_step(arguments));
+    return exit_of(ui::render_lesson_png(file, at.first, options, out, at.second));
   }
   RAFT_TRY_ASSIGN(const auto target, arguments.target());
   if (is_trace(file)) return exit_of(ui::render_trace_png(file, target, options, out));

@@ -169,8 +169,9 @@ constexpr std::array kRecoverOptions = {
 };
 
 constexpr std::array kShotOptions = {
-    OptionSpec{"--at", "POS",
-               "draw a tick, event:N, bookmark:TEXT or end (default); for a lesson, step:N"},
+    OptionSpec{
+        "--at", "POS",
+        "draw a tick, event:N, bookmark:TEXT or end (default); for a lesson, step:N or step:N.K"},
     OptionSpec{"--size", "WxH", "the picture's size in pixels (default 1920x1080)"},
     OptionSpec{"--scale", "X", "enlarge texts and shapes by this factor (default 1)"},
     OptionSpec{"--theme", "T", "dark (default), light or projector"},

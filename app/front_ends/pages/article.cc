@@ -12,6 +12,7 @@
 #include "app/simulation/cluster/dialect.h"
 #include "app/simulation/own_core/base64.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/contents.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/older_rules.h"
 #include "app/teaching/lesson/play.h"
@@ -66,21 +67,24 @@ std::string moment_html(const Site& site) {
                  escaped(tr("Open this moment in the program")));
 }
 
-// A link to the next file of the site's folder, or to its list.
+// A link to the next file of the site's folder, or to the course.
 std::string next_html(const std::string& path, const Site& site) {
   if (site.name.empty()) return "";
   const std::string folder = site.name.substr(0, site.name.find('/') + 1),
-                    next = lesson::next_beside(path);
+                    next = folder == "lessons/" && lesson::ends_chapter(path)
+                               ? ""
+                               : lesson::next_beside(path);
   const bool lessons = folder == "lessons/";
-  std::string label = tr(lessons ? "All lessons" : "All puzzles");
+  std::string label = tr("All lessons");
   // A puzzle's link stands in its bar, which has no room for a title.
   if (!next.empty())
     label = lessons ? tr("{1}: {2}", tr("Next lesson"), lesson::front_matter_of(next).title)
                     : tr("Next puzzle");
-  return element("a",
-                 link_to(site.root, folder + (next.empty() ? "index" : lesson::name_of(next))) +
-                     attribute("class", "primary next"),
-                 text_in("span", "", label) + icon("right"));
+  return element(
+      "a",
+      link_to(site.root, next.empty() ? "lessons/index" : folder + lesson::name_of(next)) +
+          attribute("class", "primary next"),
+      text_in("span", "", label) + icon("right"));
 }
 
 // The site's front door also leads to what is not a lesson.
@@ -177,13 +181,15 @@ Result<std::string> parts_html(const SectionedLesson& outline, std::size_t numbe
       RAFT_TRY_ASSIGN(const std::string sliding, slider_html(*slider));
       html += sliding;
     }
-    if (section.focus != nullptr && std::get_if<lesson::Focus>(&piece) == section.focus)
+    if (section.sentence == nullptr && section.focus != nullptr &&
+        std::get_if<lesson::Focus>(&piece) == section.focus)
       html += element("div", attribute("id", "tables-" + id) + attribute("class", "tables"),
                       tables_html(section, section.covers, canvas.shows_stores()));
     if (&piece == lesson::last_of_goal(outline.lesson.steps[section.step]))
       html += std::exchange(described, "") + task;
   }
-  html += described + outcome + wall_figures_html(outline, number);
+  html +=
+      described + outcome + (section.sentence == nullptr ? wall_figures_html(outline, number) : "");
   if (section.questions.empty()) return html;
   return html + element("div", attribute("id", "skip-" + id) + attribute("class", "skip"), "");
 }
@@ -206,10 +212,14 @@ Result<std::string> sections_html(const SectionedLesson& outline, const Site& si
     if (!section.stretches.empty()) before.clear();
     const std::string& title = outline.lesson.steps[section.step].title;
     const bool headed = section.begins_step && (section.step > 0 || title != outline.lesson.title);
+    const std::string head = headed                        ? text_in("h2", "", title)
+                             : section.sentence != nullptr ? text_in("small", "topic", title)
+                                                           : "";
     html += element(
         "section",
-        section.begins_step ? attribute("id", "step-" + std::to_string(section.step + 1)) : "",
-        (headed ? text_in("h2", "", title) : "") + element("noscript", "", figure) + parts);
+        (section.begins_step ? attribute("id", "step-" + std::to_string(section.step + 1)) : "") +
+            (section.sentence != nullptr ? attribute("class", "beat") : ""),
+        head + element("noscript", "", figure) + parts);
   }
   return html;
 }
@@ -232,12 +242,15 @@ Result<Page> lesson_page(std::string_view text, const std::string& path, const S
                    part("span", "time", time_buttons(false)) + share_html());
   const std::string bar = bar_html(
       site, moment_html(site) + R"(<progress id="read" value="0" aria-hidden="true"></progress>)");
+  const std::string turn =
+      has_beats(lesson) ? part("div", "turn", turn_buttons(0, true, false)) : "";
   RAFT_TRY(canvas.show_end(outline->pictured()));
-  return Page{site.name, lesson.title, lesson.goal,
-              page_element("lesson", site,
-                           bar + element("main", "", cluster + element("article", "", html)) +
-                               source_html(text)),
-              canvas.draw({.w = 600, .h = 315, .calm = true})};
+  return Page{
+      site.name, lesson.title, lesson.goal,
+      page_element(has_beats(lesson) ? "lesson beats" : "lesson", site,
+                   bar + element("main", "", cluster + element("article", "", html + turn)) +
+                       source_html(text)),
+      canvas.draw({.w = 600, .h = 315, .calm = true})};
 }
 
 Result<Page> puzzle_page(std::string_view text, const std::string& path, const Site& site) {
@@ -252,8 +265,8 @@ Result<Page> puzzle_page(std::string_view text, const std::string& path, const S
   };
   const std::string back =
       element("a",
-              link_to(site.root, "puzzles/index") + attribute("class", "back") +
-                  attribute("aria-label", tr("All puzzles")),
+              link_to(site.root, "lessons/index") + attribute("class", "back") +
+                  attribute("aria-label", tr("All lessons")),
               icon("back"));
   const std::string scrolling =
       old_rules_html(puzzle.bounds.rules) +

@@ -8,6 +8,7 @@
 #include "app/pictures/class_picture/description.h"
 #include "app/pictures/class_picture/picture.h"
 #include "app/presenting/for_class/content.h"
+#include "app/presenting/for_student/student_picture.h"
 #include "app/support/words/tr.h"
 
 namespace pages {
@@ -34,6 +35,17 @@ void LessonCanvas::show(const Section& section, std::size_t cue, const lesson::C
   while (cue > section.rest_cue && now < section.scene->cue(cue - 1).at.events) --cue;
   content_ = section.scene->on_the_way(cue, *section.run, stage_, covers);
   needs_ = &section.scene->needs(cue);
+  is_beat_ = section.sentence != nullptr;
+}
+
+void LessonCanvas::show(const presenting::SliderSample& sample) {
+  content_ = sample.content();
+  needs_ = &sample.needs();
+}
+
+bool LessonCanvas::gives(scene::Point point, const sim::Command& command) const {
+  const picture::Mark* mark = presenting::mark_of_command(drawn_, command, view());
+  return mark != nullptr && mark->box.inset(-12).contains(point);
 }
 
 void LessonCanvas::show(session::Session& session) {
@@ -103,7 +115,7 @@ bool LessonCanvas::shows_stores() const {
 }
 
 std::string LessonCanvas::sentence() const {
-  return shows_stores() ? "" : explain::cluster_sentence(view());
+  return is_beat_ || shows_stores() ? "" : explain::cluster_sentence(view());
 }
 
 std::string LessonCanvas::note() const {
@@ -111,7 +123,7 @@ std::string LessonCanvas::note() const {
 }
 
 std::string LessonCanvas::announcement() const {
-  if (!shows_stores() && !content_.exhibit) return escaped(sentence()) + " " + note();
+  if (!is_beat_ && !shows_stores() && !content_.exhibit) return escaped(sentence()) + " " + note();
   std::string html;
   for (const std::string& line : picture::description_of(content_, needs_->form))
     html += escaped(line) + " ";

@@ -9,6 +9,7 @@
 #include "app/pictures/signs/mark.h"
 #include "app/presenting/for_class/close_ups.h"
 #include "app/presenting/for_student/sections.h"
+#include "app/presenting/for_student/slider_sample.h"
 
 namespace pages {
 
@@ -25,11 +26,15 @@ class LessonCanvas {
   void show(const Section& section, std::size_t cue, const lesson::Covers& covers);
   // Takes the current moment of a run without a lesson.
   void show(session::Session& session);
+  // Call after show(). `sample` takes the place of the lesson's run, and must outlive the canvas.
+  void show(const presenting::SliderSample& sample);
   // Call after show(). Returns the close-up's words, or nullopt if the run has no such thing.
   std::optional<picture::Words> open(const session::Session& session,
                                      const presenting::CloseUpOf& what);
   // Returns the node or the message at this point of the last draw(), if any.
   presenting::CloseUpOf at(scene::Point point) const;
+  // True if a tap at this point of the last draw() gives the command.
+  bool gives(scene::Point point, const sim::Command& command) const;
   bool has_exhibit() const { return static_cast<bool>(content_.exhibit); }
   // These two move the run first. At the end, nothing is covered.
   Status show_rest(const Section& section);
@@ -49,7 +54,7 @@ class LessonCanvas {
   const sim::ClusterView& view() const { return stage_.view(); }
   const presenting::Marks& marks() const { return stage_.marks(); }
   bool shows_stores() const;
-  // The sentence under the picture. It is empty if the picture is about the stores.
+  // The sentence under the picture. It is empty in a beat, or if the picture is about the stores.
   std::string sentence() const;
   // A line of HTML about a violated property. May be empty.
   std::string note() const;
@@ -66,6 +71,7 @@ class LessonCanvas {
   picture::Glide glide_;
   picture::Marks drawn_;
   presenting::CloseUps close_ups_;
+  bool is_beat_ = false;
 };
 
 }  // namespace pages

@@ -1,5 +1,5 @@
-// The lists of lessons and puzzles: a card for each, with a picture from its own run.
-#include <array>
+// The course, and the list of its puzzles: a card for each, with a picture from its own run.
+#include <algorithm>
 #include <utility>
 
 #include "app/front_ends/pages/html.h"
@@ -9,6 +9,7 @@
 #include "app/teaching/lesson/contents.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/playlist.h"
+#include "app/teaching/lesson/word_search.h"
 #include "app/teaching/puzzle/game.h"
 #include "app/teaching/puzzle/library.h"
 
@@ -16,17 +17,13 @@ namespace pages {
 namespace {
 
 using words::tr;
-using words::tr_later;
-
-using lesson::Chapter;
-constexpr std::array<Chapter, 1> kPuzzleChapters = {
-    {{UINT64_MAX, tr_later("Break Raft, or find that you cannot")}}};
 
 constexpr Room kCardRoom{.w = 352, .h = 184};
 
 struct ListCard {
   std::string title, idea, picture;
-  std::string text;  // for the search
+  std::string text;       // for the search
+  std::string answers{};  // likewise: the questions that its steps answer, as HTML
 };
 
 std::string plain_prose(const std::vector<lesson::Block>& blocks) {
@@ -48,10 +45,17 @@ Result<ListCard> lesson_card(const std::string& path, const Site& site) {
   std::string text = lesson.title + " " + lesson.goal + " ";
   for (const auto* prose : lesson::parts_of<lesson::Prose>(lesson.steps))
     text += plain_prose(prose->blocks);
+  std::string answers;
+  for (std::size_t step = 0; step < lesson.steps.size(); ++step) {
+    for (const std::string& question : lesson.steps[step].answers)
+      answers += element(
+          "span", R"( class="asks" hidden)" + attribute("data-step", std::to_string(step + 1)),
+          escaped(question));
+  }
   return ListCard{
       card.title.empty() ? lesson.title : card.title, card.idea.empty() ? lesson.goal : card.idea,
       canvas.card_html(kCardRoom, card.logs ? picture::Form::kRows : picture::Form::kRing),
-      std::move(text)};
+      std::move(text), std::move(answers)};
 }
 
 Result<ListCard> puzzle_card(const std::string& path, const Site& site) {
@@ -66,22 +70,24 @@ Result<ListCard> puzzle_card(const std::string& path, const Site& site) {
                   plain_prose(puzzle.intro)};
 }
 
-Result<std::string> card_html(const std::string& folder, const std::string& path,
-                              const Site& site) {
-  const bool lessons = folder == "lessons";
+Result<std::string> card_html(const lesson::Station& station, const Site& site) {
+  const bool lessons = !station.is_puzzle;
+  const std::string& path = station.path;
   RAFT_TRY_ASSIGN(const ListCard card, lessons ? lesson_card(path, site) : puzzle_card(path, site));
-  const std::string name = lesson::name_of(path),
-                    number = std::to_string(lesson::number_of(path).value_or(0));
-  const std::string title = text_in("span", "unseen", tr(lessons ? "Lesson" : "Puzzle") + " ") +
-                            text_in("small", "", number) + " " + text_in("b", "", card.title) +
-                            element("span", attribute("class", "done"),
-                                    icon("check") + text_in("span", "unseen", ", " + tr("done")));
+  const std::string &name = station.name, number = std::to_string(station.number);
+  const std::string title =
+      text_in("span", lessons ? "unseen" : "kind", tr(lessons ? "Lesson" : "Puzzle") + " ") +
+      text_in("small", "", number) + " " + text_in("b", "", card.title) +
+      element("span", attribute("class", "done"),
+              icon("check") + text_in("span", "unseen", ", " + tr("done")));
   return element(
       "a",
-      link_to(site.root, folder + "/" + name) + attribute("class", "card") +
-          attribute("data-name", name) + attribute("data-text", card.text),
+      link_to(site.root, (lessons ? "lessons/" : "puzzles/") + name) +
+          attribute("class", lessons ? "card" : "card extra") + attribute("data-name", name) +
+          attribute("data-text", card.text),
       element("span", attribute("class", lessons ? "thumb paper" : "thumb"), card.picture) +
-          element("span", attribute("class", "name"), title) + text_in("span", "idea", card.idea));
+          element("span", attribute("class", "name"), title) + text_in("span", "idea", card.idea) +
+          card.answers);
 }
 
 std::string playlists_html(const Site& site) {
@@ -121,40 +127,49 @@ std::string keeping_html() {
           element("p",
                   R"( id="kept" role="status")" +
                       attribute("data-loaded", tr("Your progress is loaded.")) +
-                      attribute(
-                          "data-wrong",
-                          tr("This is not a file with progress. Choose raftarium-progress.jsonl.")),
+                      attribute("data-wrong", tr("This file has no progress, or is cut off. Choose "
+                                                 "a whole raftarium-progress.jsonl.")),
                   ""));
+}
+
+// The list of puzzles has them in one chapter, by their numbers.
+std::vector<lesson::Chapter> chapters_of(const std::string& folder) {
+  std::vector<lesson::Chapter> course =
+      lesson::read_course(lesson::lessons_folder(), puzzle::puzzles_folder());
+  if (folder == "lessons") return course;
+  lesson::Chapter all{tr("Break Raft, or find that you cannot"), "", {}};
+  for (const lesson::Chapter& chapter : course) {
+    for (const lesson::Station& station : chapter.stations) {
+      if (station.is_puzzle) all.stations.push_back(station);
+    }
+  }
+  std::sort(all.stations.begin(), all.stations.end(),
+            [](const auto& one, const auto& other) { return one.number < other.number; });
+  return {all};
 }
 
 }  // namespace
 
 Result<Page> list_page(const std::string& folder, const Site& site) {
   const bool lessons = folder == "lessons";
-  const std::vector<std::string> files = files_in(folder);
   std::string contents, chapters;
-  auto file = files.begin();
-  for (const Chapter& chapter : lessons ? std::span<const Chapter>(lesson::kChapters)
-                                        : std::span<const Chapter>(kPuzzleChapters)) {
+  std::size_t number = 0;
+  for (const lesson::Chapter& chapter : chapters_of(folder)) {
     std::string cards;
-    for (; file != files.end(); ++file) {
-      if (lesson::number_of(lesson::listed_as(*file)).value_or(0) > chapter.last) break;
-      RAFT_TRY_ASSIGN(const std::string card, card_html(folder, *file, site));
+    for (const lesson::Station& station : chapter.stations) {
+      RAFT_TRY_ASSIGN(const std::string card, card_html(station, site));
       cards += card;
     }
-    const std::string id =
-        "chapter-" +
-        std::to_string(&chapter - (lessons ? lesson::kChapters.data() : kPuzzleChapters.data()) +
-                       1);
+    const std::string id = "chapter-" + std::to_string(++number);
     contents +=
         element("a", attribute("href", "#" + id) + attribute("data-count", tr("{1} out of {2}")),
-                text_in("span", "", tr(chapter.title)) + "<small></small>");
-    chapters += part(
-        "section", id,
-        text_in("h2", "", tr(chapter.title)) + element("div", attribute("class", "cards"), cards));
+                text_in("span", "", chapter.title) + "<small></small>");
+    chapters +=
+        part("section", id,
+             text_in("h2", "", chapter.title) + element("div", attribute("class", "cards"), cards));
   }
   const std::string title = tr(lessons ? "Lessons" : "Puzzles"),
-                    find = tr(lessons ? "Find a lesson" : "Find a puzzle");
+                    find = tr(lessons ? "Ask a question" : "Find a puzzle");
   const std::string search = R"(<input id="search" type="search")" +
                              attribute("placeholder", find) + attribute("aria-label", find) + ">";
   const std::string side = element(
@@ -166,7 +181,8 @@ Result<Page> list_page(const std::string& folder, const Site& site) {
                   text_in("h2", "", tr("Chapters")) + contents) +
           (lessons ? playlists_html(site) : ""));
   const std::string none =
-      element("p", R"( id="none" hidden)", escaped(tr("Nothing matches your search.")));
+      element("p", R"( id="none" hidden)",
+              escaped(lessons ? lesson::not_covered_words() : tr("Nothing matches your search.")));
   const std::string main =
       text_in("h1", "unseen", title) + side +
       element("div", attribute("class", "all"), chapters + none + keeping_html());

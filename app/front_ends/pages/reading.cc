@@ -41,16 +41,18 @@ std::string task_html(const SectionedLesson& outline, std::size_t number, std::s
   const lesson::Task& task = *section.task;
   const std::string id = std::to_string(number);
   std::string html;
-  if (!section.opening && !asks) {
+  if (!section.opening && !asks && section.sentence == nullptr) {
     const lesson::Goal& goal = *outline.lesson.steps[section.step].goal();
     html = element("p", "",
                    text_in("small", "", tr("Goal")) + " " +
                        element("strong", "", inline_html(lesson::goal_sentence(goal, task))));
   }
+  if (done == task.model && section.sentence != nullptr) return html;
   if (done == task.model) return html + button({"do " + id, "again", tr("Start again"), "plain"});
   // A page has neither hints nor a console, so it shows a model answer at once.
   for (const lesson::Offer& offer : lesson::offers_of(task, done, true)) {
-    if (offer.state == State::kMade || (asks && offer.state == State::kLater)) continue;
+    const bool hides_later = asks || section.sentence != nullptr;
+    if (offer.state == State::kMade || (hides_later && offer.state == State::kLater)) continue;
     const lesson::Move& move = task.moves[offer.move];
     const bool crash = move.command && std::holds_alternative<sim::Crash>(*move.command);
     html +=
@@ -59,6 +61,18 @@ std::string task_html(const SectionedLesson& outline, std::size_t number, std::s
                 offer.state == State::kNext ? "primary" : "plain", offer.can_be_pressed()});
   }
   return has_tried ? html + text_in("p", "", tr("That has not reached the goal yet.")) : html;
+}
+
+std::string turn_buttons(std::size_t section, bool goes_on, bool is_last) {
+  const std::string back = "section " + std::to_string(std::max<std::size_t>(section, 1) - 1);
+  const std::string next = "next " + std::to_string(section + 1);
+  return button({back, "", tr("Back"), "plain", section > 0}) +
+         (is_last ? "" : button({next, "", tr("Next"), "primary", goes_on}));
+}
+
+bool has_beats(const lesson::Lesson& lesson) {
+  return std::any_of(lesson.steps.begin(), lesson.steps.end(),
+                     [](const lesson::Step& step) { return !step.beats.empty(); });
 }
 
 std::string time_buttons(bool playing) {
@@ -74,7 +88,31 @@ Reading::Reading(std::unique_ptr<SectionedLesson> outline, std::string name,
       name_(std::move(name)),
       memory_(memory),
       canvas_(measure),
-      standings_(outline_->sections.size()) {}
+      standings_(outline_->sections.size()) {
+  recall_stored_answers();
+}
+
+// A reader who comes back to an unfinished lesson finds its questions as they were left.
+void Reading::recall_stored_answers() {
+  const auto learnt = memory_.learnt().lessons.find(name_);
+  if (learnt == memory_.learnt().lessons.end() || learnt->second.finished) return;
+  for (const progress::QuestionPlace& place : progress::questions_of(outline_->lesson)) {
+    const auto stored = learnt->second.questions.find(place.marks);
+    if (stored == learnt->second.questions.end() || stored->second.answers.empty()) continue;
+    for (std::size_t choice = 0; choice < place.predict->choices.size(); ++choice) {
+      if (progress::stored_number(*place.predict, choice) != stored->second.answers.back().choice)
+        continue;
+      const bool may_try_again =
+          has_beats(outline_->lesson) && lesson::allows_another_try(*place.predict, choice);
+      (may_try_again ? tries_ : answers_)[place.predict->index] = choice;
+    }
+  }
+  for (std::size_t i = 0; i < standings_.size(); ++i) {
+    const Section& section = outline_->sections[i];
+    standings_[i].decided = !section.questions.empty() && is_answered(section) && !section.task;
+    if (standings_[i].decided) standings_[i].done = section.stretches.size();
+  }
+}
 
 bool Reading::is_answered(const Section& section) const {
   return std::all_of(section.questions.begin(), section.questions.end(),
@@ -101,7 +139,7 @@ const lesson::Covers& Reading::covers() const {
 }
 
 // Plays from this position to where the reader has brought the section.
-Status Reading::move(const sim::Position& from, double most) {
+Status Reading::move(const sim::Position& from, double most, double wait) {
   const std::size_t done = standings_[current_].done;
   paused_ = false;
   inside_ = nullptr;
@@ -109,7 +147,7 @@ Status Reading::move(const sim::Position& from, double most) {
   RAFT_TRY(leave_try());
   if (from != session().position()) canvas_.arrive();
   return movement_.begin(session(), from, done == 0 ? shown().rest : shown().stretches[done - 1],
-                         most);
+                         most, wait);
 }
 
 Status Reading::enter(std::size_t section) {
@@ -126,10 +164,23 @@ Status Reading::enter(std::size_t section) {
   current_ = section;
   standings_[section].seen = true;
   for (std::size_t i = 0; i < section; ++i) standings_[i].passed = true;
-  if (!name_.empty() && shown().step > 0)
+  // A reader who turns the beats has seen them. One who scrolls finishes with the act `finish`.
+  if (!name_.empty() && !is_looked_up_ && !shown().opening &&
+      (shown().step > 0 || !shown().begins_step))
     memory_.remember_step(name_, shown().step + 1, outline_->lesson.steps.size(),
-                          section + 1 == standings_.size());
-  return move(shown().from);
+                          section + 1 == standings_.size() && has_beats(outline_->lesson));
+  return move(shown().from, explain::Pace::kMost,
+              presenting::seconds_before_movement(shown().sentence));
+}
+
+Status Reading::tap(scene::Point point) {
+  const std::size_t done = standings_[current_].done;
+  if (const std::optional<lesson::Task>& task = shown().task;
+      task && shown().sentence != nullptr && done < task->model && is_answered(shown()) &&
+      task->moves[done].command && canvas_.gives(point, *task->moves[done].command))
+    return play_next_stretch();
+  if (outline_->lesson.close_ups) tapped_ = canvas_.at(point);
+  return ok();
 }
 
 Status Reading::play_next_stretch() {
@@ -178,10 +229,15 @@ Status Reading::answer(std::size_t question, std::size_t choice) {
     for (const lesson::Predict* asked : outline_->sections[i].questions) {
       if (asked->index != question || choice >= asked->choices.size()) continue;
       if (i != current_ || inside_ != nullptr) RAFT_TRY(enter(i));
-      if (!answers_.contains(question) && !name_.empty())
+      if (!answers_.contains(question) && !tries_.contains(question) && !name_.empty())
         memory_.remember_answer(name_, progress::questions_of(outline_->lesson)[question],
                                 progress::stored_number(*asked, choice),
                                 asked->choices[choice].right);
+      if (shown().sentence != nullptr && !answers_.contains(question) &&
+          lesson::allows_another_try(*asked, choice)) {
+        tries_[question] = choice;
+        return ok();
+      }
       answers_[question] = choice;
       if (shown().task || standings_[i].done > 0 || !is_answered(shown())) return ok();
       if (!shown().stretches.empty()) return play_next_stretch();
@@ -192,7 +248,8 @@ Status Reading::answer(std::size_t question, std::size_t choice) {
   return unknown_act("answer");
 }
 
-// For each section: the stretches that are done, and each question's option from 1, or 0.
+// For each section: the stretches that are done, and each question's option from 1, or 0. In a
+// lesson in beats, the shown section follows.
 std::string Reading::kept() {
   std::string line = "recall";
   for (std::size_t i = 0; i < standings_.size(); ++i) {
@@ -202,7 +259,7 @@ std::string Reading::kept() {
       line += " " + std::to_string(answer == answers_.end() ? 0 : answer->second + 1);
     }
   }
-  return line;
+  return has_beats(outline_->lesson) ? line + " " + std::to_string(current_) : line;
 }
 
 Status Reading::recall(std::string_view numbers) {
@@ -217,7 +274,8 @@ Status Reading::recall(std::string_view numbers) {
     standing.decided =
         standing.done == section.stretches.size() && (section.task || is_answered(section));
   }
-  return move(shown().from);
+  const std::size_t section = take_number(numbers);
+  return section > 0 && section < standings_.size() ? enter(section) : move(shown().from);
 }
 
 Status Reading::look_inside(std::uint64_t event) {
@@ -236,26 +294,29 @@ Status Reading::look_inside(std::uint64_t event) {
 Status Reading::act(std::string_view line) {
   const std::string_view word = lesson::take_word(line);
   if (word == "recall") return recall(line);
-  if (word == "tap") {
-    tapped_ = canvas_.at(take_point(line));
-    return ok();
-  }
+  if (word == "tap") return tap(take_point(line));
   if (word == "close" || word == "answer" || word == "share") tapped_ = {};
   if (word == "close") return ok();
   const std::size_t number = take_number(line);
   const bool stays = number == current_ && standings_[current_].seen && inside_ == nullptr;
-  if (word == "section") return stays ? ok() : enter(number);
+  // Fast taps on Next skip no beat unseen.
+  if (word == "next" && !movement_.over()) return movement_.go_to(session(), 1);
+  if (word == "section" || word == "next") return stays ? ok() : enter(number);
   if (word == "inside") return look_inside(number);
   if (word == "answer") return answer(number, take_number(line));
   if (word == "do") return press(number);
   if (word == "try") return try_move(number, take_number(line));
   if (word == "point") {
     pointed_ = {number};
+  } else if (word == "look-up") {
+    is_looked_up_ = true;
+  } else if (word == "slide") {
+    standings_[current_].slid = number;
   } else if (word == "skip" && number < standings_.size()) {
     standings_[number].passed = true;
   } else if (word == "finish") {
     const std::size_t steps = outline_->lesson.steps.size();
-    if (!name_.empty()) memory_.remember_step(name_, steps, steps, true);
+    if (!name_.empty() && !is_looked_up_) memory_.remember_step(name_, steps, steps, true);
   } else if (word == "share") {
     paused_ = true;
     canvas_.arrive();
@@ -265,6 +326,7 @@ Status Reading::act(std::string_view line) {
   } else if (word == "play" || word == "again") {
     if (word == "again" && shown().task) standings_[current_].done = 0;
     acted_ = true;
+    canvas_.arrive();
     return move(shown().from);
   } else {
     return unknown_act(word);
@@ -281,22 +343,49 @@ void Reading::show() {
   canvas_.show(section, over ? section.end_cue : section.rest_cue + done, covers());
 }
 
+// Returns false unless a run of the beat's slider has taken the picture.
+bool Reading::show_sample() {
+  for (const lesson::Part& part : shown().parts) {
+    const auto* slider = std::get_if<lesson::Slider>(&part);
+    if (slider == nullptr || shown().sentence == nullptr || !movement_.over()) continue;
+    sample_.follow(*slider, std::min(standings_[current_].slid.value_or(slider->at),
+                                     slider->values.size() - 1));
+    canvas_.show(sample_);
+    return true;
+  }
+  return false;
+}
+
+std::string Reading::turn_html() const {
+  const Standing& standing = standings_[current_];
+  const bool is_done = is_answered(shown()) && standing.done == shown().stretches.size();
+  return turn_buttons(current_, is_done || standing.passed || shown().opening,
+                      current_ + 1 == standings_.size());
+}
+
 // Call after show(), when a movement that the reader has started is over.
 void Reading::settle() {
   Standing& standing = standings_[current_];
   standing.decided = standing.decided || standing.done == shown().stretches.size();
-  standing.tables = tables_html(shown(), covers(), canvas_.shows_stores());
+  if (shown().sentence == nullptr)
+    standing.tables = tables_html(shown(), covers(), canvas_.shows_stores());
   standing.outcome = canvas_.description_html();
 }
 
 void Reading::add_question(const lesson::Predict& question, std::size_t section,
                            Frame& frame) const {
   const auto answer = answers_.find(question.index);
+  const std::string id = std::to_string(question.index);
+  if (const auto tried = tries_.find(question.index);
+      tried != tries_.end() && answer == answers_.end()) {
+    frame.chosen.push_back(id + " " + std::to_string(tried->second));
+    frame.parts["why-" + id] = text_in("strong", "wrong", tr("Not quite. Try again.")) + " " +
+                               inline_html(question.choices[tried->second].comment);
+  }
   if (answer == answers_.end()) return;
   const Section& in = outline_->sections[section];
   const lesson::Choice& choice = question.choices[answer->second];
   const bool decided = standings_[section].decided;
-  const std::string id = std::to_string(question.index);
   frame.chosen.push_back(id + " " + std::to_string(answer->second));
   frame.parts["why-" + id] =
       decided ? verdict_html(question, choice)
@@ -312,14 +401,17 @@ void Reading::add_question(const lesson::Predict& question, std::size_t section,
 }
 
 Frame Reading::frame(double seconds, const Room& room) {
-  if (!paused_ && !tapped_) movement_.pass(session(), room.calm ? explain::Pace::kMost : seconds);
+  // A beat waits before it moves, so it takes longer than the longest movement.
+  if (!paused_ && !tapped_)
+    movement_.pass(session(), room.calm ? 2 * explain::Pace::kMost : seconds);
   const bool settles = movement_.over() && std::exchange(acted_, false);
   show();
   // After a reload, a decided section still tells its beginning.
   const Standing& standing = standings_[current_];
   const bool recalled = inside_ == nullptr && standing.done > 0 && standing.outcome.empty();
   if (settles || (movement_.over() && recalled)) settle();
-  if (settles) said_ = canvas_.announcement();
+  const bool has_sample = show_sample();
+  if (settles || (shown().sentence != nullptr && movement_.over())) said_ = canvas_.announcement();
   const std::optional<picture::Words> close_up = canvas_.open(session(), tapped_);
   if (!close_up) tapped_ = {};
   Frame frame;
@@ -328,10 +420,11 @@ Frame Reading::frame(double seconds, const Room& room) {
   frame.moving = playing || canvas_.moving();
   frame.share = movement_.share();
   frame.section = current_;
-  frame.parts = {{"sentence", escaped(canvas_.sentence())},
+  frame.parts = {{"sentence", escaped(has_sample ? sample_.caption() : canvas_.sentence())},
                  {"note", canvas_.note()},
                  {"said", said_},
                  {"time", time_buttons(playing)}};
+  if (has_beats(outline_->lesson)) frame.parts["turn"] = turn_html();
   const std::optional<std::size_t> open = open_section();
   if (close_up) {
     frame.parts["sentence"] = escaped(close_up->headline);
@@ -349,7 +442,8 @@ Frame Reading::frame(double seconds, const Room& room) {
           *outline_, i, standings_[i].done, !is_answered(section) && !standings_[i].passed,
           has_tried_ && i == current_ && movement_.over());
     if (!standings_[i].outcome.empty()) {
-      frame.parts["tables-" + std::to_string(i)] = standings_[i].tables;
+      if (section.sentence == nullptr)
+        frame.parts["tables-" + std::to_string(i)] = standings_[i].tables;
       frame.parts["outcome-" + std::to_string(i)] = standings_[i].outcome;
     }
     if (!section.questions.empty())

@@ -1,5 +1,5 @@
 // A lesson that is read as a web page. The cluster plays the section that the reader has scrolled
-// to.
+// to. A lesson in beats shows one section at a time, and has buttons that turn to the next.
 #pragma once
 
 #include <map>
@@ -16,13 +16,14 @@
 namespace pages {
 
 // The acts:
-//   section S     the reader has scrolled to it
+//   section S     the reader has scrolled or turned to it
 //   answer Q C    chooses an option; Q is Predict::index, and C counts from 0
 //   do S          plays the next stretch of a task, or starts the task again
 //   try S M       plays a wrong move of a task; M is a place in lesson::Task::moves
 //   skip S        shows what follows the section, although its question is open
 //   point N       selects a node; 0: none
-//   tap X Y       opens the close-up of a node or a message; elsewhere, closes it
+//   tap X Y       makes the task's move, or opens the close-up of a node or a message, or closes it
+//   slide V       moves the slider to its value number V
 //   share P       goes to P thousandths of the current movement
 //   inside E      shows the moment after event E, until the next movement
 //   finish        the end of the text is in sight
@@ -49,6 +50,7 @@ class Reading final : public Live {
     bool passed = false;   // the reader has skipped its questions, or has been at a later section
     // These two are empty until the reader's acts have changed the cluster.
     std::string tables, outcome;
+    std::optional<std::size_t> slid{};  // the value of its slider, once that has moved
   };
 
   const Section& shown() const { return outline_->sections[current_]; }
@@ -57,13 +59,17 @@ class Reading final : public Live {
   std::optional<std::size_t> open_section() const;
   const lesson::Covers& covers() const;
   Status enter(std::size_t section);
-  Status move(const sim::Position& from, double most = explain::Pace::kMost);
+  Status move(const sim::Position& from, double most = explain::Pace::kMost, double wait = 0);
+  Status tap(scene::Point point);
   Status play_next_stretch();
   Status press(std::size_t section);
   Status try_move(std::size_t section, std::size_t move_number);
   Status leave_try();
   Status answer(std::size_t question, std::size_t choice);
   Status recall(std::string_view numbers);
+  void recall_stored_answers();
+  bool show_sample();
+  std::string turn_html() const;
   Status look_inside(std::uint64_t event);
   void show();
   void settle();
@@ -76,8 +82,11 @@ class Reading final : public Live {
   presenting::Movement movement_;
   std::vector<Standing> standings_;
   std::map<std::size_t, std::size_t> answers_;  // by Predict::index
+  std::map<std::size_t, std::size_t> tries_;    // likewise: the last wrong option in a beat
+  presenting::SliderSample sample_;
   std::size_t current_ = 0;
   bool paused_ = false;
+  bool is_looked_up_ = false;        // a search has led here, so the steps count as no progress
   bool has_tried_ = false;           // the run is on the branch of a wrong move
   const Section* inside_ = nullptr;  // the section with the event that the reader looks into
   bool acted_ = false;               // the reader has started the current movement
@@ -90,6 +99,8 @@ class Reading final : public Live {
 // While a question is open, the goal and the later moves are left out: they could answer it.
 std::string task_html(const SectionedLesson& outline, std::size_t number, std::size_t done,
                       bool asks, bool has_tried = false);
+std::string turn_buttons(std::size_t section, bool goes_on, bool is_last);
+bool has_beats(const lesson::Lesson& lesson);
 std::string time_buttons(bool playing);
 std::string unanswered_words();
 

@@ -12,6 +12,7 @@
 #include "app/front_ends/window/features/lectures/audience.h"
 #include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
 #include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/lessons/learning.h"
 #include "app/front_ends/window/features/step/stepping.h"
 #include "app/front_ends/window/features/story/story_start.h"
 #include "app/front_ends/window/features/story/storytelling.h"
@@ -83,6 +84,14 @@ std::vector<std::string> logs_words(ui::App& app) {
     const presenting::Sight& sight = app.part<ui::Audience>().sight();
     std::vector<std::string> lines = description_of(sight.content, sight.needs().form);
     lines.insert(lines.begin(), presenting::all_text_of(sight.words));
+    return lines;
+  }
+  if (const ui::LessonRun* run = app.part<ui::Guide>().lesson();
+      run != nullptr && run->walk().sentence() != nullptr &&
+      !app.state().shown.has(ui::Show::kAllTools)) {
+    const presenting::StudentPicture& shown = app.part<ui::Guide>().picture();
+    std::vector<std::string> lines = description_of(shown.content(), shown.form());
+    lines.insert(lines.begin(), lesson::plain(*run->walk().sentence()));
     return lines;
   }
   if (app.part<ui::Guide>().lesson() == nullptr && !app.state().shown.has(ui::Show::kStep))
@@ -222,11 +231,36 @@ std::string describe_welcome(ui::App& app) {
       .text();
 }
 
+std::string describe_course(ui::App& app) {
+  ui::Learning& learning = app.part<ui::Learning>();
+  const auto next = learning.next(app.part<ui::Guide>().lessons());
+  std::string now =
+      tr("Course") + ". " + tr("The arrow keys move through the choices, and Enter chooses.");
+  if (next) now += " " + tr("Go on: {1}", next->title);
+  std::vector<std::string> choices;
+  std::size_t number = 0;
+  for (const lesson::Chapter& chapter : app.part<ui::Guide>().course()) {
+    choices.push_back(tr("{1}: {2}", chapter.title, chapter.question));
+    if (app.gui().focus == "course.chapter:" + std::to_string(++number)) now = choices.back();
+    for (const lesson::Station& one : chapter.stations) {
+      const bool is_done =
+          one.is_puzzle ? learning.memory().solved(one.name) : learning.standing(one.path).finished;
+      choices.push_back(tr(
+          "{1}: {2}", one.is_puzzle ? tr("Puzzle {1}", one.number) : tr("Lesson {1}", one.number),
+          one.front.title));
+      if (is_done) choices.back() = tr("{1}, {2}", choices.back(), tr("done"));
+      if (app.gui().focus.ends_with(":" + one.name)) now = choices.back();
+    }
+  }
+  return spoken_json(now, choices, {}).text();
+}
+
 }  // namespace
 
 std::string description(ui::App& app) {
   if (app.part<ui::LectureEditor>().is_shown()) return describe_lecture_editor(app);
   if (app.state().welcome_open) return describe_welcome(app);
+  if (app.state().shown.has(ui::Show::kCourse)) return describe_course(app);
   if (app.state().shown.sets_up()) return describe_set_up(app);
   if (app.state().shown.has(ui::Show::kStory)) return describe_story(app);
   ui::Run& run = app.playback().run();

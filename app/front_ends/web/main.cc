@@ -430,6 +430,14 @@ EMSCRIPTEN_KEEPALIVE const char* web_open_lesson(const char* wished) {
   // Skip to the step. Questions on the way get the answers from the lesson file, and the learner
   // can still answer them later.
   if (opened && step) guide.pass_to(*step);
+  // The settings know the beat.
+  const ui::LearnerPlace& place = window->app.state().learner;
+  if (opened && step && place.lesson == *path) {
+    guide.pass_until([&](const lesson::Walkthrough& walk) {
+      return static_cast<int>(walk.beat()) >= place.beat ||
+             walk.shown_beat().end == walk.shown_step().parts.size();
+    });
+  }
   window->frame.heard();
   return web::answer(opened);
 }

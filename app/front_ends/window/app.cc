@@ -81,7 +81,11 @@ void App::begin_first_start(bool bare) {
   }
   explain::play_first_election(session());
   state().playing = true;
-  if (bare && find_spares(leaving(), state())) {
+  if (bare && !state().learner.screen.empty()) {
+    const bool goes_on = state().learner.screen == "lesson" && why_off(action::kLessonGoOn).empty();
+    perform(goes_on ? action::kLessonGoOn : action::kLessons);
+    mention_spares(leaving(), state());
+  } else if (bare && find_spares(leaving(), state())) {
     show_dialog(state(), Dialog::kRecover);
   } else if (bare && !look().settings().welcomed) {
     perform(action::kWelcome);
@@ -192,8 +196,7 @@ void App::draw_places(PanelContext& c) {
   }
   draw(kHeader, c);
   if (draw(kEditor, c)) return draw_dialogs(c);
-  for (const Place place :
-       {kBanner, kLeft, kLesson, kStage, kCaption, kLogs, kPane, kBorders, kMenus})
+  for (const Place place : {kBanner, kLeft, kStage, kCaption, kLogs, kPane, kBorders, kMenus})
     draw(place, c);
   draw_dialogs(c);
   draw(kAboveDialogs, c);

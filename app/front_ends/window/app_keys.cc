@@ -47,7 +47,7 @@ void App::handle_focus() {
 void App::handle_keys() {
   const ImGuiIO& io = ImGui::GetIO();
   const bool typing = io.WantTextInput;
-  const bool welcomes = state().welcome_open;
+  const bool welcomes = state().welcome_open || state().shown.has(Show::kCourse);
   const bool covered =
       welcomes || state().tour || state().dialog.open != Dialog::kNone || gui().menu_open;
   const KeyboardUse use{covered, !covered && !typing && !gui().press};
@@ -68,7 +68,7 @@ void App::handle_keys() {
     if (typing && !has_sent_line && (row.action == action::kUndo || row.action == action::kRedo))
       continue;
     if (state().dialog.open != Dialog::kNone) continue;
-    // On the welcome screen, a stray letter must not change the run.
+    // On the welcome screen and in the course, a stray letter must not change the run.
     if (welcomes && !row.control && row.code < key::kF1) continue;
     // While a menu is open, the arrow and page keys must not step or rewind the run.
     if (gui().menu_open && row.code >= key::kRight && row.code <= key::kEnd) continue;

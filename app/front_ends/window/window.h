@@ -36,11 +36,11 @@ Status render_window_png(session::Session& session, const ShotOptions& options,
 Status render_trace_png(const std::string& trace, const session::Target& target,
                         const ShotOptions& options, const std::string& path);
 
-// Like render_window_png(), but shows a lesson at `step`, counted from 1. Earlier questions are
-// skipped and earlier goals are solved. A puzzle is shown after step - 1 moves of its solution.
-// Also fails if the lesson is invalid or one of its blocks fails.
+// Like render_window_png(), but shows a lesson at `step` and its `beat`, both counted from 1.
+// Earlier questions are skipped and earlier goals are solved. A puzzle is shown after step - 1
+// moves of its solution. Also fails if the lesson is invalid or one of its blocks fails.
 Status render_lesson_png(const std::string& lesson, std::uint64_t step, const ShotOptions& options,
-                         const std::string& path);
+                         const std::string& path, std::uint64_t beat = 1);
 
 // Returns the base address for links to runs from the settings, or an empty string if it is not
 // set.

@@ -11,6 +11,7 @@ raftarium_library(class_picture
   grid.cc
   head.cc
   log_strip.cc
+  majorities.cc
   message_close_up.cc
   new_run_card.cc
   node_close_up.cc

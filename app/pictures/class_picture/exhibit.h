@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "app/pictures/class_picture/figures.h"
+#include "app/pictures/class_picture/majorities.h"
 #include "app/pictures/class_picture/message_close_up.h"
 #include "app/pictures/class_picture/new_run_card.h"
 #include "app/pictures/class_picture/node_close_up.h"
@@ -18,7 +19,7 @@ struct Stage;
 
 struct Exhibit {
   std::variant<NodeCloseUp, MessageCloseUp, Listing, Illustration, UnreadPicture, NewRunCard,
-               OwnSlide>
+               OwnSlide, Majorities>
       shown;
   bool operator==(const Exhibit&) const = default;
 };

@@ -16,7 +16,7 @@ constexpr float kAside = 184, kLeastLane = 190, kWidestLane = 420, kSecondInFron
 constexpr float kLaneForWords = 250, kWidestNotes = 340, kLeastLogs = 230, kUsualRadius = 37;
 
 // Long logs get at least this much before anything that the words do not speak of.
-constexpr float kFairLogs = 560;
+constexpr float kFairLogs = 560, kRoomForReasons = 420;
 constexpr float kLeastBesideNotes = 170;
 // In free play, the logs begin this far from the stage's edge, and further with two nodes in front.
 constexpr float kBeforeLogs = 317, kSecondInFreePlay = 184, kFreePlayRadius = 31, kNumberWidth = 98;
@@ -279,7 +279,8 @@ class Gridder {
     if (has_lane && !is_free_play() && !kept_) {
       const float logs =
           std::max(columns.width(), wanted_logs_width(stage_.brush, stage_.needs, room));
-      grid_.lane = std::min(kWidestLane, widths_.lane + std::max(0.0F, room - logs));
+      const float reasons = stage_.content.reasons.empty() || stage_.live ? 0 : kRoomForReasons;
+      grid_.lane = std::min(kWidestLane, widths_.lane + std::max(0.0F, room - logs - reasons));
     }
     grid_.front = box_.x + grid_.aside + front_radius();
     table_.logs = box_.x + grid_.aside + grid_.lane + widths_.nodes;

@@ -219,6 +219,7 @@ struct TroubledLink {
   NodeId from{}, to{};
   bool held = false, lossy = false, slow = false;
   std::string loss{};  // such as "1/4"; empty: not shown
+  bool fast = false;   // a lesson says that it is faster than the others
   bool operator==(const TroubledLink&) const = default;
 };
 
@@ -260,7 +261,8 @@ struct Client {
   float timer = 0;         // the part of its wait that has passed; 0: not shown
   // A desk has room for these below the laptop: "c1 waits for n2", then "retries in 8 ticks".
   std::vector<words::Phrase> lines{};
-  bool objected = false;  // its second line says what the checks have against its answer
+  bool objected = false;    // its second line says what the checks have against its answer
+  bool done_comes = false;  // the answer "done" is on its way to it
   bool operator==(const Client&) const = default;
 };
 

@@ -5,7 +5,7 @@
 namespace picture {
 namespace {
 
-constexpr double kNodeSeconds = 0.6, kLogSeconds = 0.3;
+constexpr double kNodeSeconds = 0.6, kLogSeconds = 0.3, kGrowthSeconds = 3;
 // A message takes at least this long for its whole way.
 constexpr double kTravelSeconds = 0.6;
 
@@ -33,8 +33,10 @@ void Glide::jump() { *this = {}; }
 
 float Glide::follow(What what, std::uint64_t of, float goal, float start) {
   drawn_ = true;
-  const double seconds = what <= What::kNodeSize ? kNodeSeconds : kLogSeconds;
-  const Value first{fresh_ ? goal : start, goal, now_};
+  const double seconds = what == What::kGrowth     ? kGrowthSeconds
+                         : what <= What::kNodeSize ? kNodeSeconds
+                                                   : kLogSeconds;
+  const Value first{fresh_ && what != What::kGrowth ? goal : start, goal, now_};
   Value& value = values_.try_emplace({what, of}, first).first->second;
   const auto now = [&] {
     const float share = eased((now_ - value.since) / seconds);
@@ -54,6 +56,8 @@ float Glide::follow(What what, std::uint64_t of, float goal) {
 void Glide::settle(What what, std::uint64_t of, float goal) {
   values_[{what, of}] = {goal, goal, now_, frame_};
 }
+
+float Glide::grow(std::uint64_t of) { return follow(What::kGrowth, of, 1, 0); }
 
 float Glide::appear(NodeId node, std::size_t place) {
   return follow(What::kRowPlace, node.value << 8U | place, 1, 0);

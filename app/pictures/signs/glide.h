@@ -21,7 +21,8 @@ class Glide {
     // These are quicker.
     kColumnEnd,
     kEntry,
-    kRowPlace
+    kRowPlace,
+    kGrowth  // this one is slow
   };
 
   // Call before each picture, with the seconds since the last one.
@@ -38,6 +39,8 @@ class Glide {
   float appear(NodeId node, std::size_t place);
   // Returns how far a new entry has dropped into its cell, from 0 to 1.
   float drop(NodeId node, std::uint64_t index, Term term);
+  // Returns how far a shape has grown since it has appeared, from 0 to 1.
+  float grow(std::uint64_t of);
   // Lets each message travel to its place. A script needs this, because it sends messages while no
   // time passes. A delivered message is gone at once, because its receiver shows its effect.
   std::vector<Message> travel(const std::vector<Message>& messages);

@@ -44,6 +44,7 @@ std::string links_with(const Content& content, Trouble trouble, bool brief) {
 
 // If all links are alike, bands would only hide the messages.
 Edge band_of(const Brush& brush, const Content& content, const TroubledLink& link) {
+  if (link.fast) return {brush.colours().ink.faded(0.2F), 13};
   const Color amber = brush.pen().t.warn.faded(0.35F);
   if (link.lossy && !is_everywhere(content, &TroubledLink::lossy)) return dotted(amber, 13, 20);
   return link.slow && !is_everywhere(content, &TroubledLink::slow) ? Edge{amber, 13} : Edge{};

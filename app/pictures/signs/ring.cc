@@ -385,6 +385,7 @@ void Ring::draw_labels() {
     const Way way = way_between(link.from, link.to);
     if (const Edge band = band_of(brush_, content_, link); band.width > 0)
       lines_.add(way.part(0, 1), band);
+    if (link.fast) label_near(way, 0.5F, {words::tr("faster"), {kSmallestText, c.ink}});
     if (!link.loss.empty())
       label_near(way, 0.5F, {link.loss, {kRemarkText, c.second_ink, Font::kPlainCode}});
     const Box gate = box_around(beside(way.at(0.85F), way.from, way.to, 12), 14, 16);

@@ -47,6 +47,7 @@ std::string hearing_word(Hearing hearing) {
 }  // namespace
 
 std::string client_word(const Client& client) {
+  if (client.done_comes) return tr("“done” comes");
   return client.cut && client.request == 0 ? tr("link cut") : hearing_word(client.hearing);
 }
 
@@ -96,6 +97,10 @@ Edge mark_client_line(const Brush& brush, const Client& client, Point middle) {
     brush.disc(middle, 15, c.paper);
     draw_zigzag(brush, {middle.x - 7, middle.y + 14}, {middle.x + 7, middle.y - 14}, 7);
     return dotted(c.danger, 4, 10);
+  }
+  if (client.done_comes) {
+    brush.disc(middle, 17, c.ink);
+    draw_tick(brush, middle, 17, c.paper);
   }
   if (client.hearing == Hearing::kWaits) return dotted(c.ink, 4, 10);
   if (client.hearing != Hearing::kAnswerLost) return {c.ink, 4};

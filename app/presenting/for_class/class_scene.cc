@@ -2,11 +2,13 @@
 
 #include <algorithm>
 
+#include "app/pictures/class_picture/exhibit.h"
 #include "app/pictures/signs/kept_entries.h"
 #include "app/presenting/for_class/close_ups.h"
 #include "app/presenting/for_class/content_parts.h"
 #include "app/presenting/for_class/reason_content.h"
 #include "app/presenting/for_class/shown_values.h"
+#include "app/presenting/stops.h"
 #include "app/presenting/what_if.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/teaching/lesson/close_up_focus.h"
@@ -68,7 +70,9 @@ Result<bool> has_one_way_cuts(session::Session& session, const std::vector<Cue>&
 // `rows` is the form of the whole scene. Only rows have room for the reasons of a decision.
 bool is_on_ring(const lesson::Focus& focus, bool rows, const sim::ClusterView& view) {
   if (shows_value(focus, "ring")) return view.nodes.size() <= picture::kMostOnRing;
-  if (rows || shows_value(focus, "rows") || shows_value(focus, "decision")) return false;
+  if (rows || shows_value(focus, "rows") || shows_value(focus, "decision") ||
+      shows_value(focus, "reason"))
+    return false;
   return !is_about_logs(focus) || names_panel(focus, "ring");
 }
 
@@ -128,6 +132,9 @@ Result<ClassScene> ClassScene::of(session::Session& session, std::vector<Cue> cu
     RAFT_TRY(story::move_session(session, cue.at));
     const bool ring = is_on_ring(cue.focus, rows, session.view());
     Subject subject = subject_of(cue.focus, ring ? Form::kRing : Form::kRows);
+    if (shows_value(cue.focus, "majorities") && !cue.figure &&
+        2 * subject.pointed.nodes.size() > session.view().nodes.size())
+      cue.figure = picture::SharedExhibit({picture::Majorities{subject.pointed.nodes}});
     subject.names = names;
     subject.stores = subject.stores || (ring && about_stores);
     subject.hides_mistakes = cue.hides_mistakes;
@@ -265,11 +272,16 @@ picture::Content ClassScene::cluster_at(std::size_t number, session::Session& se
   Subject subject = goal.subject;
   subject.only_named_links = subject.only_named_links && session.position() == goal.cue.at;
   // The reason of a decision could tell a value that the lesson hides.
-  const std::uint64_t event = lesson::shown_decision(goal.cue.focus).value_or(0);
+  std::uint64_t event = lesson::shown_decision(goal.cue.focus).value_or(0);
+  if (shows_value(goal.cue.focus, "reason") && session.position() == goal.cue.at) {
+    const std::vector<decisions::Decision> stop = newest_stop(told_run(session));
+    event = stop.empty() ? 0 : stop.back().id.event;
+  }
   const bool is_open = event != 0 && !without_forecast(covers, stage.view()).any();
   picture::Content content =
       content_of_news(stage, is_open ? news_of_event(told_run(session), event) : News{}, subject);
   add_shown_values(stage.view(), subject, content);
+  if (shows_value(goal.cue.focus, "no-badge")) content.changes = {};
   if (shows_value(goal.cue.focus, "nodes")) content.highlighted_nodes = subject.pointed.nodes;
   if (subject.form != Form::kRing && !subject.only_terms)
     name_entries(stage.view(), goal.cue.text, content);

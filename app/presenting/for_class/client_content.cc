@@ -37,6 +37,14 @@ bool makes_load(const sim::RequestView& request) {
   return request.client >= sim::kFirstWorkloadClient;
 }
 
+bool has_done_coming(const sim::ClusterView& view, const sim::RequestView& request) {
+  return request.request.operation == sim::Operation::kPut &&
+         std::any_of(view.messages.begin(), view.messages.end(), [&](const sim::MessageView& one) {
+           return one.request == request.id && one.answer != nullptr && !one.refusal &&
+                  !one.answer_unknown && !one.unwritten;
+         });
+}
+
 // Returns the latest request of each client that waits or has a message in the picture, and the
 // user's newest one in any case. The user's come first, the newest before the others.
 std::vector<const sim::RequestView*> live_requests(const sim::ClusterView& view,
@@ -121,6 +129,7 @@ void add_scripted_clients(const Stage& stage, const Subject& subject, picture::C
     picture::Client& client =
         *content.clients.insert(content.clients.begin(), laptop_of(stage.view(), request));
     client.spoken_of = subject.clients || just_lost || client.cut;
+    client.done_comes = subject.coming_answers && waits && has_done_coming(stage.view(), request);
     if (content.clients.size() == kMostClients) return;
   }
 }

@@ -162,11 +162,11 @@ void mark_wiped_disks(const Stage& stage, Content& content) {
   }
 }
 
-void add_network(const Stage& stage, Content& content) {
+void add_network(const Stage& stage, const Subject& subject, Content& content) {
   const sim::ClusterView& view = stage.view();
   content.islands = islands_for_class(view, stage.covers());
   content.healed = stage.marks().last_partition;
-  add_troubled_links(view, content);
+  add_troubled_links(view, subject, content);
   for (const sim::LinkView& link : view.links) {
     const raft::NodeId from = link.from.node, to = link.to.node;
     if (link.cut && from != to && content.node(from) != nullptr && !content.is_cut(from, to))
@@ -399,7 +399,7 @@ Content content_of(const Stage& stage, const Subject& subject) {
   for (const sim::NodeView& node : view.nodes)
     content.nodes.push_back(node_of(stage, node, subject));
   mark_wiped_disks(stage, content);
-  add_network(stage, content);
+  add_network(stage, subject, content);
   add_highlights(subject, content);
   add_notes(view, subject, content);
   const std::optional<check::Violation>& alarm = stage.alarm();

@@ -43,7 +43,8 @@ raft::EntryPtr entry_of(const sim::NodeView& node, std::uint64_t index);
 // Returns the newest of the latest facts that fits and is not hidden, or null.
 const sim::Fact* last_fact(const Stage& stage, const std::function<bool(const sim::Fact&)>& fits);
 
-void add_troubled_links(const sim::ClusterView& view, picture::Content& content);
+void add_troubled_links(const sim::ClusterView& view, const Subject& subject,
+                        picture::Content& content);
 void add_counts(const Stage& stage, const Subject& subject, picture::Content& content);
 // Call after add_counts().
 void add_messages(const Stage& stage, const Subject& subject, picture::Content& content);

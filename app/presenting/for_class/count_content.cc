@@ -123,6 +123,29 @@ void add_copies(const sim::ClusterView& view, EntryId counted, std::vector<Count
   add_for_voters(view, *view.members(), count, stores_it, counts);
 }
 
+// The leader knows of its own stored copy, and of those that an answer has confirmed.
+void add_known_copies(const sim::ClusterView& view, EntryId counted, picture::Content& content) {
+  const sim::NodeView* leader = view.node(view.leader);
+  // The counts of two lists of members have labels that speak of disks.
+  if (leader == nullptr || leader->progress.empty() || counted.index == 0 ||
+      !leader->config.outgoing.empty() ||
+      analysis::term_in_log(*leader, {counted.index}) != counted.term)
+    return;
+  const auto is_known = [&](raft::NodeId id) {
+    const auto has_confirmed = [&](const sim::ProgressView& one) {
+      return one.node == id && one.progress.match.value >= counted.index;
+    };
+    return id == leader->id
+               ? leader->durable.value >= counted.index
+               : std::any_of(leader->progress.begin(), leader->progress.end(), has_confirmed);
+  };
+  add_for_voters(view, leader->config,
+                 {.what = phrase("copies {1} knows of", content.node(leader->id)->name),
+                  .index = counted.index,
+                  .term = counted.term},
+                 is_known, content.counts);
+}
+
 // Copies commit only an entry of the leader's own term (§5.4.2). So if an older entry was committed
 // along with such an entry, that one is counted.
 EntryId entry_that_commits(const Stage& stage, EntryId counted) {
@@ -209,8 +232,10 @@ void add_counts(const Stage& stage, const Subject& subject, picture::Content& co
   if (ring && subject.stores) return;
   // In a script, each island shows its own size.
   const bool has_copies =
-      !ring && (subject.is_free_play() || subject.asks_count || content.islands.size() == 1);
+      !ring && !subject.counts_known &&
+      (subject.is_free_play() || subject.asks_count || content.islands.size() == 1);
   const EntryId counted = entry_that_commits(stage, subject.counted);
+  if (subject.counts_known) add_known_copies(view, counted, content);
   if (has_copies && !subject.pointed.entries.empty()) add_copies(view, counted, content.counts);
   if (subject.is_free_play() && !subject.of_drawn_logs && is_newly_elected(view))
     count_winner(stage, content);

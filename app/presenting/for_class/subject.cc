@@ -35,26 +35,30 @@ Subject subject_of(const lesson::Focus& focus, picture::Form form) {
   for (const lesson::FocusItem& item : focus.items) {
     if (item.panel.starts_with(kKey)) keys.push_back(item.panel.substr(kKey.size()));
   }
-  return {.form = form,
-          .pointed = pointed_by(&focus),
-          .stores = names_panel(focus, "store") || !keys.empty(),
-          .clients = names_panel(focus, "clients"),
-          .numbers = shows("commit"),
-          .match = shows("match"),
-          .votes = shows("vote"),
-          .timers = shows("timer"),
-          .held = shows("held"),
-          .members = shows("members"),
-          .timeouts = shows("timeout"),
-          .node_terms = shows("term"),
-          .asks_count = shows("count"),
-          .keys = keys,
-          .only_named_links = only || terms,
-          .only_named_clients = only,
-          .hides_counts = (only || terms) && !shows("count") && !shows("election"),
-          .counts_winner = shows("election"),
-          .as_stop = shows("decision"),
-          .only_terms = terms};
+  return {
+      .form = form,
+      .pointed = pointed_by(&focus),
+      .stores = names_panel(focus, "store") || !keys.empty(),
+      .clients = names_panel(focus, "clients"),
+      .numbers = shows("commit"),
+      .match = shows("match"),
+      .votes = shows("vote"),
+      .timers = shows("timer"),
+      .held = shows("held"),
+      .members = shows("members"),
+      .timeouts = shows("timeout"),
+      .node_terms = shows("term"),
+      .asks_count = shows("count") || shows("known"),
+      .keys = keys,
+      .only_named_links = only || terms,
+      .only_named_clients = only,
+      .hides_counts = (only || terms) && !shows("count") && !shows("election") && !shows("known"),
+      .counts_known = shows("known"),
+      .fast_links = shows("fast"),
+      .coming_answers = shows("answer"),
+      .counts_winner = shows("election"),
+      .as_stop = shows("decision"),
+      .only_terms = terms};
 }
 
 }  // namespace presenting

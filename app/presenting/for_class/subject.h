@@ -27,6 +27,9 @@ struct Subject {
   std::vector<std::string> keys{};  // those that `stores` shows; empty: the newest
   // After `show only`, the picture leaves out what the focus does not name.
   bool only_named_links = false, only_named_clients = false, hides_counts = false;
+  bool counts_known = false;    // the copies that the leader knows of, in place of the disks
+  bool fast_links = false;      // marks the links that are faster than others
+  bool coming_answers = false;  // marks a "done" that is on its way to a client
   // The entry whose copies are counted. Without one, the oldest that waits for its commit may be.
   EntryId counted{};
   bool counts_oldest = false;

@@ -69,7 +69,7 @@ void tell_wait(const sim::ClusterView& view, const sim::RequestView& request,
     client.lines.push_back(why_attempt_is_lost(request));
   }
   client.timer = analysis::waited_share(view, request);
-  if (!analysis::has_reply_coming(view, request))
+  if (!analysis::has_reply_coming(view, request) && !wait.is_endless(view.position.at))
     client.lines.push_back(time_left(wait, view.position.at));
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/support/characters/line_breaks.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/verdict.h"
 
@@ -99,10 +100,13 @@ class StepReader {
     const bool shown = !std::holds_alternative<lesson::Focus>(part) &&
                        !std::holds_alternative<lesson::Hint>(part) &&
                        !std::holds_alternative<lesson::Cover>(part);
-    if (decided_ && shown) {
+    const bool begins_beat = std::count(step_.beats.begin(), step_.beats.end(), index) > 0;
+    if ((decided_ && shown) || (begins_beat && index > 0)) {
       end(index);
       begin(index);
     }
+    if (begins_beat)
+      section_.sentence = lesson::sentence_of(whole_.lesson, {number_, index, step_.parts.size()});
     if (const auto* focus = std::get_if<lesson::Focus>(&part)) {
       section_.focus = focus;
       pointed_ = focus;
@@ -173,6 +177,11 @@ Status add_scene(SectionedLesson& whole, session::Session& run, ClassScene& scen
     section.scene = &scene;
     add_cues(section, lesson::hides_mistakes(whole.lesson, section.step), cues);
   }
+  // A beginner cannot read the badge that names the run's dialect and settings.
+  for (Cue& cue : cues) {
+    if (!whole.lesson.close_ups)
+      cue.focus.items.push_back({lesson::FocusKind::kShow, {}, {}, 0, "no-badge"});
+  }
   RAFT_TRY_ASSIGN(scene, ClassScene::of(run, std::move(cues)));
   return ok();
 }
@@ -186,6 +195,13 @@ bool Section::names_panel(std::string_view name) const {
 const Section& SectionedLesson::pictured() const {
   return *std::find_if(sections.rbegin(), sections.rend(),
                        [this](const Section& one) { return one.step < lesson.card.step; });
+}
+
+double seconds_before_movement(const lesson::Text* sentence) {
+  constexpr double kForColumn = 0.03, kLongest = 2.5;
+  if (sentence == nullptr) return 0;
+  const auto columns = static_cast<double>(characters::columns_of(lesson::plain(*sentence)));
+  return std::min(kForColumn * columns, kLongest);
 }
 
 Result<std::unique_ptr<SectionedLesson>> in_sections(lesson::Lesson lesson) {

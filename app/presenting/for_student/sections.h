@@ -1,5 +1,5 @@
 // Divides a lesson into sections for a student, and plays it once with its model answers. The
-// lesson screen and the lesson's web page both take their pictures from it. A section is a step, or
+// lesson screen and the lesson's web page both take their pictures from it. A section is a beat, or
 // the part of a step up to the commands that decide a question or a task.
 //
 // The scenes of app/teaching/lesson/outline are for a class: they follow the wall's texts, omit
@@ -23,6 +23,7 @@ struct Section {
   std::size_t step = 0;
   bool begins_step = false;
   std::span<const lesson::Part> parts;
+  const lesson::Text* sentence = nullptr;  // of its beat; null if it begins none
   std::vector<const lesson::Predict*> questions;
   const lesson::Focus* focus = nullptr;
   // The section plays from `from` to `rest` by itself. Stretches follow, which wait for the
@@ -53,6 +54,9 @@ struct SectionedLesson {
   // Returns the last section of the step that the lesson's card shows.
   const Section& pictured() const;
 };
+
+// Returns how long a beat's movement waits, so that its sentence is read first. It may be null.
+double seconds_before_movement(const lesson::Text* sentence);
 
 // Errors: those of lesson::boot(), or a block of the lesson fails.
 Result<std::unique_ptr<SectionedLesson>> in_sections(lesson::Lesson lesson);

@@ -8,6 +8,7 @@
 #include "app/pictures/class_picture/drag.h"
 #include "app/pictures/class_picture/exhibit.h"
 #include "app/presenting/for_class/content.h"
+#include "app/simulation/analysis/majority.h"
 #include "app/simulation/cluster/named_message.h"
 #include "raft/node_name.h"
 
@@ -17,7 +18,9 @@ namespace {
 // Returns the section and the cue that the walkthrough has come to, or is moving to.
 std::pair<const Section*, std::size_t> cue_of(const SectionedLesson& sections,
                                               const lesson::Walkthrough& walk) {
-  const lesson::Part* part = sections.lesson.steps[walk.step()].parts.data() + walk.done_parts();
+  const std::size_t last = std::max<std::size_t>(walk.shown_beat().end, 1) - 1;
+  const lesson::Part* part =
+      sections.lesson.steps[walk.step()].parts.data() + std::min(walk.done_parts(), last);
   const Section* found = nullptr;
   for (const Section& section : sections.sections) {
     if (section.step == walk.step() && section.parts.data() <= part) found = &section;
@@ -76,13 +79,40 @@ void StudentPicture::arrive() {
   opened_ = {};
 }
 
+void StudentPicture::play_again() {
+  arrive();
+  ++replays_;
+}
+
+void StudentPicture::note_own_votes(const sim::ClusterView& view) {
+  std::vector<raft::NodeId> counted;
+  for (const sim::NodeView& node : view.nodes) {
+    const auto is_its_vote = [&](const sim::MessageView& one) {
+      return one.from.node == node.id && one.to.node == view.leader;
+    };
+    if (node.vote == view.leader && view.leader != raft::kNoNode &&
+        std::none_of(view.messages.begin(), view.messages.end(), is_its_vote))
+      counted.push_back(node.id);
+  }
+  if (counted.size() == analysis::majority_of(view.nodes.size())) own_votes_ = std::move(counted);
+}
+
 void StudentPicture::show_content(session::Session& session, const Setting& setting) {
+  if (setting.sample != nullptr) {
+    content_ = setting.sample->content();
+    needs_ = setting.sample->needs();
+    return;
+  }
   picture::Form form = setting.form;
   bool shows_stores = setting.shows_stores;
   if (setting.sections != nullptr) {
     const auto [section, cue] = cue_of(*setting.sections, *setting.walk);
     content_ = section->scene->on_the_way(cue, session, stage_, setting.secrets.covers);
     needs_ = section->scene->needs(cue);
+    if (const auto* drawn = picture::exhibit_in<picture::Majorities>(content_)) {
+      content_.exhibit = picture::SharedExhibit(
+          {picture::Majorities{own_votes_.empty() ? drawn->given : own_votes_, replays_}});
+    }
     if (!setting.is_away) return;
     // The step's focus would leave out what the student's own commands bring.
     form = needs_.form;
@@ -106,6 +136,9 @@ void StudentPicture::show_content(session::Session& session, const Setting& sett
 }
 
 std::string StudentPicture::headline(session::Session& session, const Setting& setting) {
+  if (setting.sample != nullptr) return setting.sample->caption();
+  // A beat says one thing, in the lesson's own words.
+  if (setting.walk != nullptr && setting.walk->sentence() != nullptr) return "";
   // Only events are told, because the situation could give an answer away.
   headliner_.follow(
       {.run = {stage_.view(), stage_.facts(), stage_.milestones(), &session, setting.secrets, true},
@@ -170,7 +203,7 @@ const picture::Marks& StudentPicture::draw(const scene::Pen& pen, const scene::B
                          {.content = content_,
                           .needs = needs_,
                           .words = words_,
-                          .bands = {picture::usual_bands().head, 0},
+                          .bands = {words_.headline.empty() ? 0 : picture::usual_bands().head, 0},
                           .glide = glides ? &glide_ : nullptr});
   return marks_;
 }

@@ -7,6 +7,7 @@
 #include "app/pictures/class_picture/picture.h"
 #include "app/presenting/for_class/close_ups.h"
 #include "app/presenting/for_student/sections.h"
+#include "app/presenting/for_student/slider_sample.h"
 #include "app/presenting/headliner.h"
 #include "app/teaching/lesson/walkthrough.h"
 
@@ -29,11 +30,18 @@ class StudentPicture {
     double seconds = 0;          // since the last call
     raft::NodeId pointed_node{};
     std::uint64_t pointed_message = 0;
+    const SliderSample* sample = nullptr;  // it takes the place of the lesson's run
   };
   // Call before each picture.
   void show(session::Session& session, const Setting& setting);
   // Call after a jump in time. It closes a close-up.
   void arrive();
+
+  // Like arrive(), but two majorities then share another node.
+  void play_again();
+  // Call when a student's own run has reached a task's goal. If that has elected the leader, a
+  // picture of majorities will show the votes that the student has delivered.
+  void note_own_votes(const sim::ClusterView& view);
 
   // Opens the close-up of a node or a message. An empty `what` closes it.
   void open(const CloseUpOf& what) { opened_ = what; }
@@ -42,7 +50,8 @@ class StudentPicture {
   // Without `glides`, everything stands at its place at once.
   const picture::Marks& draw(const scene::Pen& pen, const scene::Box& box, bool glides);
   bool moving() const { return glide_.moving(); }
-  // These three belong to the last show() and draw().
+  // These belong to the last show() and draw().
+  picture::Form form() const { return needs_.form; }
   const picture::Content& content() const { return content_; }
   const picture::Words& words() const { return words_; }
   const picture::Frame& frame() const { return frame_; }
@@ -62,6 +71,8 @@ class StudentPicture {
   picture::Marks marks_;
   picture::Glide glide_;
   lesson::Moment shown_;
+  std::vector<raft::NodeId> own_votes_;
+  std::size_t replays_ = 0;
 };
 
 // Returns the mark on which a click gives this command, or null: its message, its node, or the

@@ -11,6 +11,9 @@ namespace analysis {
 struct Wait {
   sim::Instant until;
   bool tries_again = false;  // otherwise it gives up then
+
+  // A puzzle's client is so patient that nobody will see the end.
+  bool is_endless(sim::Instant now) const { return until > now + sim::ticks(5000); }
 };
 // Returns nullopt if the request has ended.
 std::optional<Wait> wait_of(const ClusterView& view, const sim::RequestView& request);

@@ -2,6 +2,7 @@ raftarium_library(lesson COLD
   attempt.cc
   blocks.cc
   compare.cc
+  contents.cc
   cover.cc
   deed.cc
   front_matter.cc
@@ -41,6 +42,7 @@ target_link_libraries(lesson PUBLIC images session PRIVATE PkgConfig::MD4C)
 # A library of its own, because the lesson pages have no room for it in their download.
 raftarium_library(lesson_outline COLD
   outline/decision.cc
+  outline/long_prose.cc
   outline/moving.cc
   outline/outline.cc
   outline/played.cc

@@ -260,9 +260,10 @@ Result<FocusItem> read_focus_item(std::string_view text) {
     wrong = "there is no panel '" + characters::shortened(rest, 40) + "'; there is";
     for (const std::string_view panel : kPanels) wrong += " " + std::string(panel);
   } else if (word == "show") {
-    constexpr std::array<std::string_view, 18> kValues = {
-        "commit",  "match",   "vote",    "timer", "held",  "count", "only", "terms", "election",
-        "message", "members", "timeout", "term",  "nodes", "ring",  "rows", "text",  "decision"};
+    constexpr std::array<std::string_view, 23> kValues = {
+        "commit",   "match",    "vote",    "timer",   "held",   "count", "only",      "terms",
+        "election", "message",  "members", "timeout", "term",   "nodes", "ring",      "rows",
+        "text",     "decision", "reason",  "known",   "answer", "fast",  "majorities"};
     item.kind = FocusKind::kShow;
     item.panel = std::string(rest);
     if (std::find(kValues.begin(), kValues.end(), rest) != kValues.end()) return item;
@@ -283,7 +284,8 @@ Result<FocusItem> read_focus_item(std::string_view text) {
     }
     wrong =
         "show expects commit, match, vote, timer, timeout, held, count, election, members, nodes, "
-        "message, decision EVENT, ring, rows, text, key NAME, premise COUNT, term, only or terms";
+        "message, decision EVENT, reason, ring, rows, text, key NAME, premise COUNT, term, known, "
+        "answer, fast, majorities, only or terms";
   } else {
     wrong = "expected node nX, link nX->nY, log INDEX, panel NAME or show VALUE, found '" +
             characters::shortened(text, 40) + "'";

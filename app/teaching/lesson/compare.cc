@@ -69,6 +69,11 @@ class Comparison {
                                                    " steps, " + original_.file + " has " +
                                                    std::to_string(original_.steps.size()));
     }
+    for (std::size_t i = 0; errors_.empty() && i < original_.steps.size(); ++i) {
+      if (original_.steps[i].beats != translation_.steps[i].beats)
+        complain(translation_.steps[i].line,
+                 "this step has other beats than " + place(original_.steps[i].line));
+    }
     compare_ways_in();
     return std::move(errors_);
   }

@@ -1,36 +1,41 @@
-// How the lists of lessons are divided, in the window and on the web.
+// The course: its chapters, their lessons, and the puzzles that follow each lesson. The window and
+// the site both show it.
 #pragma once
 
 #include <array>
 #include <cstdint>
 #include <string>
-#include <string_view>
+#include <vector>
 
-#include "app/support/words/tr.h"
+#include "app/teaching/lesson/front_matter.h"
 
 namespace lesson {
 
-// A lesson keeps its number, because stored progress names it. So one that was added later may
-// stand elsewhere in the course. Returns the path by which a lesson is sorted and put in a chapter.
-inline std::string listed_as(std::string path) {
-  constexpr std::string_view kAfterFigure8 = "48-what-etcd-does-differently.md";
-  if (path.ends_with(kAfterFigure8)) path.replace(path.size() - kAfterFigure8.size(), 2, "10");
-  return path;
-}
+// A lesson or a puzzle of the course.
+struct Station {
+  std::string path, name;
+  std::uint64_t number = 0;
+  bool is_puzzle = false;
+  FrontMatter front;
 
-// A chapter has the numbers up to `last`.
-struct Chapter {
-  std::uint64_t last;
-  const char* title;
+  const std::string& short_title() const;
+  const std::string& idea() const;
 };
-inline constexpr std::array<Chapter, 7> kChapters = {
-    {{5, words::tr_later("A leader and its log")},
-     {10, words::tr_later("A broken network")},
-     {14, words::tr_later("Disks and clients")},
-     {20, words::tr_later("Late, lost and twice")},
-     {25, words::tr_later("Changing the members")},
-     {29, words::tr_later("The paper, closely")},
-     {UINT64_MAX, words::tr_later("Your own Raft")}}};
+
+struct Chapter {
+  std::string title, question;
+  std::vector<Station> stations;  // each puzzle stands after its lesson
+};
+
+// Reads the course in the current language. The first chapter has the basics. It leaves out what
+// the folders lack.
+std::vector<Chapter> read_course(const std::string& lessons, const std::string& puzzles);
+// True for the last lesson of a chapter.
+bool ends_chapter(const std::string& path);
+
+// A lesson keeps its number, because stored progress names it. So one that was added later may
+// stand elsewhere in the course. Returns the path by which a lesson is sorted.
+std::string listed_as(std::string path);
 
 // The playlists that come with the program, without ".playlist".
 inline constexpr std::array<const char*, 4> kPlaylists = {"lecture", "fault-tolerance", "running",

@@ -16,8 +16,8 @@ namespace lesson {
 namespace {
 
 constexpr std::uint64_t kMostMinutes = 600;
-constexpr std::array<std::string_view, 8> kKeys = {"title", "goal", "minutes", "needs",
-                                                   "short", "idea", "picture", "names"};
+constexpr std::array<std::string_view, 10> kKeys = {
+    "title", "goal", "minutes", "needs", "short", "idea", "picture", "names", "beats", "close-ups"};
 
 // Returns a hint if a line looks like `---` but has other dashes, as word processors write them.
 std::string other_dashes(const std::vector<std::string_view>& lines, std::size_t begin) {
@@ -141,9 +141,14 @@ struct Reader {
       picture(number, value);
     } else if (key == "names") {
       names(number, value);
+    } else if (key == "beats" || key == "close-ups") {
+      const std::string word = characters::in_small_letters(value);
+      if (word != "yes" && word != "no") return complain(number, key + " expects yes or no");
+      (key == "beats" ? out.beats : out.close_ups) = word == "yes";
     } else {
       std::string what = "there is no key '" + characters::shortened(key, 40) +
-                         "'; there is title, goal, minutes, needs, short, idea, picture, names";
+                         "'; there is title, goal, minutes, needs, short, idea, picture, names, "
+                         "beats, close-ups";
       const std::string_view near = scenario::nearest_word(key, {kKeys.begin(), kKeys.end()});
       if (!near.empty()) what += "; did you mean " + std::string(near) + "?";
       return complain(number, what);

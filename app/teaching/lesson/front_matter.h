@@ -24,6 +24,8 @@ struct FrontMatter {
   std::vector<std::uint64_t> needs;
   std::vector<std::string> names;
   Card card;
+  bool beats = false;     // each paragraph is a beat
+  bool close_ups = true;  // a student's click opens a node or a message
   std::size_t lines = 0;  // number of lines, including both `---`
 };
 

@@ -145,6 +145,10 @@ struct Step {
   std::vector<Block> notes;  // `raft notes`: shown to the lecturer, never to the learner
   std::vector<Block> wall;   // `raft wall`: shown to a class instead of the prose
   Text heading{};            // the title with its styles; empty if the step has no heading
+  // The part with which each beat begins. A beat has a sentence, which begins its first Prose, and
+  // the blocks up to the next one. Empty if the step is shown as a whole.
+  std::vector<std::size_t> beats{};
+  std::vector<std::string> answers{};  // `raft answers`: the students' questions that it answers
 
   const Goal* goal() const;
   // Returns the model answer, or null if the step has no `raft do` block.
@@ -181,6 +185,7 @@ struct Lesson {
   std::vector<std::string> names;  // what a class calls n1, n2 and so on; may be empty
   std::vector<Step> steps;         // one or more
   Card card;
+  bool close_ups = true;  // see FrontMatter
   std::optional<Opening> opening;
   std::optional<WayIn> way_in;
 
@@ -208,6 +213,15 @@ template <class Kind>
 std::vector<const Kind*> parts_of(const Step& step) {
   return parts_of<Kind>(std::span(&step, 1));
 }
+
+// What one click shows: a beat, or a whole step that has none. It has the parts before `end`.
+struct Beat {
+  std::size_t step = 0, first = 0, end = 0;
+  bool operator==(const Beat&) const = default;
+};
+std::vector<Beat> beats_of(const Lesson& lesson);
+// Returns null if the beat is a whole step.
+const Text* sentence_of(const Lesson& lesson, const Beat& beat);
 
 struct Parsed {
   std::optional<Lesson> lesson;     // none if there are errors

@@ -437,6 +437,13 @@ class MarkdownReader {
 
 }  // namespace
 
+bool is_for_readers(const Text& text) {
+  if (text.size() < 2 || !text.front().strong) return false;
+  const std::string &label = text[0].text, &rest = text[1].text;
+  return label.ends_with(':') || label.ends_with("：") || rest.starts_with(':') ||
+         rest.starts_with("：");
+}
+
 std::string plain(const Text& text) {
   std::string out;
   for (const Span& span : text) out += span.text;

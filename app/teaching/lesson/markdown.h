@@ -32,6 +32,8 @@ using Text = std::vector<Span>;
 
 // Returns the text without its styles.
 std::string plain(const Text& text);
+// True for a paragraph such as "**Sources:** …", which begins with a bold word and a colon.
+bool is_for_readers(const Text& text);
 bool has_styles(const Text& text);
 // True if slides and pages may link to the address. It must begin with http, https or mailto.
 bool is_web_address(std::string_view link);

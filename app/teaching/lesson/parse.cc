@@ -1,6 +1,7 @@
 // Parses a lesson file.
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/carried_core.h"
@@ -69,6 +70,8 @@ class LessonReader {
     lesson_.needs = std::move(front.needs);
     lesson_.names = std::move(front.names);
     lesson_.card = std::move(front.card);
+    lesson_.close_ups = front.close_ups;
+    has_beats_ = front.beats;
     auto blocks = parse_markdown(after_lines(text_, front.lines), file_, front.lines + 1);
     if (!blocks) {
       error_ = blocks.error().message;
@@ -102,7 +105,19 @@ class LessonReader {
     // Skip a level 1 heading at the top. It only repeats the title for readers on the web.
     if (heading && block.level == 1 && lesson_.steps.empty()) return;
     if (block.kind == BlockKind::kCode && block.fenced && take_code(block)) return;
+    if (has_beats_ && block.kind == BlockKind::kParagraph && block.depth == 0 &&
+        !is_for_readers(block.text))
+      begin_beat(step(block.line));
     take_prose(std::move(block));
+  }
+
+  // The first beat also has the blocks above its sentence. A task stays in one beat.
+  static void begin_beat(Step& to) {
+    if ((to.by_hand() != nullptr && to.goal() == nullptr) ||
+        (to.beats.empty() && !parts_of<Prose>(to).empty()))
+      return;
+    to.beats.push_back(to.beats.empty() ? 0 : to.parts.size());
+    to.parts.emplace_back(Prose{});
   }
 
   void take_prose(Block block) {
@@ -185,6 +200,12 @@ class LessonReader {
       }
       return;
     }
+    if (how == "answers") {
+      for (const std::string_view line : lines_of(block.code)) {
+        if (!trimmed(line).empty()) to.answers.emplace_back(trimmed(line));
+      }
+      return;
+    }
     if (how == "window" || how == "page") {
       std::vector<Block> prose = read_hint(block, file_, complaints_).blocks;
       if ((how == "page") != (medium_ == Medium::kPage)) return;
@@ -203,7 +224,7 @@ class LessonReader {
       return complain(
           block.line,
           "expected nothing, do, hidden, notes, notes slide, notes answer, wall, window, "
-          "page, opening, step or core after raft, found '" +
+          "page, answers, opening, step or core after raft, found '" +
               characters::shortened(how, 40) + "'");
     }
     const bool by_hand = commands.doing == Doing::kByHand;
@@ -303,7 +324,7 @@ class LessonReader {
   std::vector<std::string> script_;  // [i] is line i + 1
   std::size_t end_of_header_ = 0;    // the line of kEndOfHeader; 0: no commands yet
   std::size_t predicts_ = 0;
-  bool headed_ = false;
+  bool headed_ = false, has_beats_ = false;
 };
 
 }  // namespace
@@ -319,6 +340,25 @@ const Commands* Step::by_hand() const {
   for (const Part& part : parts) {
     const auto* commands = std::get_if<Commands>(&part);
     if (commands && commands->doing == Doing::kByHand) return commands;
+  }
+  return nullptr;
+}
+
+std::vector<Beat> beats_of(const Lesson& lesson) {
+  std::vector<Beat> all;
+  for (std::size_t number = 0; number < lesson.steps.size(); ++number) {
+    const Step& step = lesson.steps[number];
+    all.push_back({number, 0, step.parts.size()});
+    for (std::size_t i = 1; i < step.beats.size(); ++i)
+      all.push_back({number, step.beats[i], std::exchange(all.back().end, step.beats[i])});
+  }
+  return all;
+}
+
+const Text* sentence_of(const Lesson& lesson, const Beat& beat) {
+  const Step& step = lesson.steps[beat.step];
+  for (std::size_t part = beat.first; !step.beats.empty() && part < beat.end; ++part) {
+    if (const auto* prose = std::get_if<Prose>(&step.parts[part])) return &prose->blocks[0].text;
   }
   return nullptr;
 }

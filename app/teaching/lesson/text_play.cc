@@ -122,10 +122,15 @@ class TextPlayer {
     while (true) {
       RAFT_TRY(play_step());
       if (walk_.finished()) break;
-      prose(words_.go_on);
-      (void)ask();
-      told_ = 0;
-      heading(walk_.step() + 1);
+      // A terminal keeps what it has shown, so the beats of a step follow without a pause.
+      if (walk_.beats()[walk_.beat() + 1].first == 0) {
+        prose(words_.go_on);
+        (void)ask();
+        told_ = 0;
+        heading(walk_.step() + 1);
+      } else {
+        tell_parts(walk_.shown_parts() + 1);
+      }
       RAFT_TRY(walk_.next(session_));
     }
     summary();
@@ -160,7 +165,7 @@ class TextPlayer {
     const Step& step = walk_.shown_step();
     while (true) {
       tell_verdicts();
-      tell_parts();
+      tell_parts(walk_.shown_parts());
       if (walk_.waits() == Waits::kNothing) return ok();
       if (walk_.waits() == Waits::kAnswer) {
         RAFT_TRY(predict(*walk_.asked()));
@@ -171,10 +176,10 @@ class TextPlayer {
     }
   }
 
-  // Prints the prose and the sliders that have become visible since the last call.
-  void tell_parts() {
+  // Prints the prose and the sliders before part `end` that it has not printed yet.
+  void tell_parts(std::size_t end) {
     const Step& step = walk_.shown_step();
-    for (; told_ < walk_.shown_parts(); ++told_) {
+    for (; told_ < end; ++told_) {
       if (const auto* blocks = std::get_if<Prose>(&step.parts[told_])) {
         line("");
         print_blocks(blocks->blocks);

@@ -53,4 +53,10 @@ std::string contradiction(const Predict& predict) {
   return words::tr("The answer key contradicts this run, and the run decides.") + details;
 }
 
+bool allows_another_try(const Predict& question, std::size_t choice) {
+  const std::vector<Choice>& all = question.choices;
+  return choice < all.size() && !all[choice].right &&
+         std::any_of(all.begin(), all.end(), [](const Choice& one) { return one.right; });
+}
+
 }  // namespace lesson

@@ -23,4 +23,7 @@ void copy_verdicts(const Lesson& from, Lesson& to);
 // if they agree, or if the question has not been judged.
 std::string contradiction(const Predict& predict);
 
+// True if the option is wrong, and another one is right. REQUIRES: the question has been judged.
+bool allows_another_try(const Predict& question, std::size_t choice);
+
 }  // namespace lesson

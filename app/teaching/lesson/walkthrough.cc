@@ -17,19 +17,30 @@ bool same_parts(const Step& one, const Step& other) {
                     [](const Part& a, const Part& b) { return a.index() == b.index(); });
 }
 
-// Returns the place of the model answer among the step's parts, or their number if it has none.
-std::size_t place_of_answer(const Step& step) {
-  const auto is_it = [answer = step.by_hand()](const Part& part) {
-    return answer != nullptr && std::get_if<Commands>(&part) == answer;
-  };
-  return static_cast<std::size_t>(std::find_if(step.parts.begin(), step.parts.end(), is_it) -
-                                  step.parts.begin());
-}
-
 }  // namespace
 
 Walkthrough::Walkthrough(Lesson lesson)
-    : lesson_(std::move(lesson)), progress_(lesson_.steps.size()) {}
+    : lesson_(std::move(lesson)), beats_(beats_of(lesson_)), progress_(no_progress()) {}
+
+std::vector<Walkthrough::Progress> Walkthrough::no_progress() const {
+  std::vector<Progress> all(beats_.size());
+  for (std::size_t i = 0; i < all.size(); ++i) all[i].cursor = beats_[i].first;
+  return all;
+}
+
+std::size_t Walkthrough::first_beat_of(std::size_t step) const {
+  const auto is_earlier = [step](const Beat& one) { return one.step < step; };
+  return static_cast<std::size_t>(std::partition_point(beats_.begin(), beats_.end(), is_earlier) -
+                                  beats_.begin());
+}
+
+std::size_t Walkthrough::place_of_answer() const {
+  const Commands* answer = shown_step().by_hand();
+  std::size_t place = answer == nullptr ? shown_beat().end : shown_beat().first;
+  while (place < shown_beat().end && std::get_if<Commands>(&shown_step().parts[place]) != answer)
+    ++place;
+  return place;
+}
 
 std::size_t Walkthrough::shown_parts() const {
   return std::min(progress().cursor + (waits_ == Waits::kNothing ? 0u : 1u),
@@ -58,7 +69,14 @@ bool Walkthrough::decided(const Predict& predict) const {
   if (!answers_.contains(predict.index)) return false;
   const Step& step = lesson_.steps[predict.step];
   const Part* by = decides(step, predict);
-  return by == nullptr || by < step.parts.data() + progress_[predict.step].cursor;
+  const std::size_t latest = std::min(furthest_, first_beat_of(predict.step + 1) - 1);
+  return by == nullptr ||
+         (beats_[latest].step == predict.step && by < step.parts.data() + progress_[latest].cursor);
+}
+
+std::vector<std::size_t> Walkthrough::tries_at(const Predict& predict) const {
+  const auto found = tries_.find(predict.index);
+  return found == tries_.end() ? std::vector<std::size_t>() : found->second;
 }
 
 bool Walkthrough::has_verdict(const Predict& predict) const {
@@ -133,16 +151,17 @@ Status Walkthrough::play_model_answer(session::Session& session, const Commands&
 }
 
 Status Walkthrough::advance(session::Session& session, bool asks) {
-  furthest_ = std::max(furthest_, step_);
+  furthest_ = std::max(furthest_, beat_);
   Progress& now = progress();
   waits_ = Waits::kNothing;
   // The author's run has the model answer at its place. So until the task is done, the commands
   // and verdicts from there up to the goal must wait.
-  const auto waits_for_task = [&, answer = place_of_answer(shown_step())] {
+  const auto waits_for_task = [&, answer = place_of_answer()] {
     return !now.reached && now.cursor >= answer;
   };
   PartPlayer player;
   player.meet = [&](const Part& part) {
+    if (now.cursor == shown_beat().end) return false;
     const auto* predict = std::get_if<Predict>(&part);
     if (asks && predict != nullptr && !answers_.contains(predict->index)) waits_ = Waits::kAnswer;
     return waits_ == Waits::kNothing;
@@ -163,9 +182,9 @@ Status Walkthrough::advance(session::Session& session, bool asks) {
     if (!waits_for_task()) let_run_judge(predict, session);
   };
   const bool begins = now.here.branch.empty();
-  const Status played = play_parts(lesson_, step_, now.cursor, player);
+  const Status played = play_parts(lesson_, step(), now.cursor, player);
   mark_here(session);
-  if (begins) now.begins_after = progress_[std::max<std::size_t>(step_, 1) - 1].here.at.events;
+  if (begins) now.begins_at = progress_[std::max<std::size_t>(beat_, 1) - 1].here.at;
   if (!played) waits_ = Waits::kStuck;
   if (waits_ != Waits::kGoal || now.attempt) return played;
   now.attempt.emplace(shown_step(), session);
@@ -179,8 +198,16 @@ Status Walkthrough::answer(session::Session& session, std::size_t choice) {
   const Predict* predict = asked();
   if (!predict || choice >= predict->choices.size()) return ok();
   RAFT_TRY(come_back(session));
-  answers_.emplace(predict->index, choice);
+  const std::vector<std::size_t> tries = tries_at(*predict);
+  answers_.emplace(predict->index, tries.empty() ? choice : tries.front());
   return advance(session);
+}
+
+void Walkthrough::try_wrong(std::size_t choice) {
+  const Predict* predict = asked();
+  if (!predict || choice >= predict->choices.size()) return;
+  std::vector<std::size_t>& tries = tries_[predict->index];
+  if (std::count(tries.begin(), tries.end(), choice) == 0) tries.push_back(choice);
 }
 
 void Walkthrough::answer_again(std::size_t choice) {
@@ -194,13 +221,14 @@ Status Walkthrough::pass(session::Session& session) {
   const Predict* predict = asked();
   if (!predict) return ok();
   RAFT_TRY(come_back(session));
+  if (const auto tries = tries_at(*predict); !tries.empty()) return answer(session, tries.front());
   answers_.emplace(predict->index, std::nullopt);
   return advance(session);
 }
 
 Status Walkthrough::finish_task(session::Session& session) {
   progress().reached = true;
-  progress().cursor = std::min(progress().cursor, place_of_answer(shown_step()));
+  progress().cursor = std::min(progress().cursor, place_of_answer());
   return advance(session);
 }
 
@@ -255,11 +283,11 @@ Status Walkthrough::show(session::Session& session) {
 }
 
 Status Walkthrough::next(session::Session& session) {
-  if (at_last_step()) return ok();
-  if (step_ < furthest_) return go_to(session, step_ + 1);
+  if (beat_ + 1 == beats_.size()) return ok();
+  if (beat_ < furthest_) return go_to_beat(session, beat_ + 1);
   RAFT_TRY(come_back(session));
   open_again_.clear();
-  ++step_;
+  ++beat_;
   return advance(session);
 }
 
@@ -278,15 +306,20 @@ Status Walkthrough::go_on(session::Session& session) {
 }
 
 Status Walkthrough::back(session::Session& session) {
-  return step_ == 0 ? ok() : go_to(session, step_ - 1);
+  return beat_ == 0 ? ok() : go_to_beat(session, beat_ - 1);
 }
 
 Status Walkthrough::go_to(session::Session& session, std::size_t step) {
-  if (step > furthest_) return ok();
-  step_ = step;
+  return go_to_beat(session, first_beat_of(step));
+}
+
+Status Walkthrough::go_to_beat(session::Session& session, std::size_t beat) {
+  if (beat > furthest_) return ok();
+  beat_ = beat;
   open_again_.clear();
-  for (const Predict* predict : parts_of<Predict>(shown_step())) {
-    if (answers_.contains(predict->index) && !answer_to(*predict))
+  for (std::size_t part = shown_beat().first; part < shown_beat().end; ++part) {
+    const auto* predict = std::get_if<Predict>(&shown_step().parts[part]);
+    if (predict != nullptr && answers_.contains(predict->index) && !answer_to(*predict))
       open_again_.insert(predict->index);
   }
   RAFT_TRY(come_back(session));
@@ -302,15 +335,14 @@ Status Walkthrough::come_back(session::Session& session) {
 Status Walkthrough::start_over(session::Session& session) {
   const session::Target begin = session::AtPosition{};
   RAFT_TRY(session.active_branch() == 0 ? session.seek(begin) : session.open_branch(0, begin));
-  const std::size_t shown = step_;
-  const std::vector<Progress> before =
-      std::exchange(progress_, std::vector<Progress>(progress_.size()));
-  for (step_ = 0;; ++step_) {
-    progress().reached = step_ < shown || before[step_].reached;
-    progress().showed = before[step_].showed;
-    const Status played = advance(session, step_ == shown);
-    furthest_ = step_;  // the later steps will be played again
-    if (!played || step_ == shown) return played;
+  const std::size_t shown = beat_;
+  const std::vector<Progress> before = std::exchange(progress_, no_progress());
+  for (beat_ = 0;; ++beat_) {
+    progress().reached = beat_ < shown || before[beat_].reached;
+    progress().showed = before[beat_].showed;
+    const Status played = advance(session, beat_ == shown);
+    furthest_ = beat_;  // the later beats will be played again
+    if (!played || beat_ == shown) return played;
   }
 }
 
@@ -333,7 +365,9 @@ Status Walkthrough::resume(session::Session& session, const Walkthrough& before)
       if (now->source == old->source) answers_.emplace(now->index, answer->second);
     }
   }
-  step_ = std::min(before.step_, lesson_.steps.size() - 1);
+  const std::size_t step = std::min(before.step(), lesson_.steps.size() - 1);
+  beat_ = std::min(first_beat_of(step) + before.beat_ - before.first_beat_of(before.step()),
+                   first_beat_of(step + 1) - 1);
   return start_over(session);
 }
 

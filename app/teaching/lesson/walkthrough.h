@@ -21,7 +21,7 @@
 namespace lesson {
 
 enum class Waits : std::uint8_t {
-  kNothing,  // the step is over
+  kNothing,  // the beat is over
   kAnswer,   // the learner must answer asked()
   kGoal,     // the learner must reach the goal
   kStuck,    // a block failed
@@ -39,13 +39,19 @@ class Walkthrough {
   explicit Walkthrough(Lesson lesson);
 
   const Lesson& lesson() const { return lesson_; }
-  std::size_t step() const { return step_; }
-  const Step& shown_step() const { return lesson_.steps[step_]; }
+  // Beats count through the whole lesson, and a step without beats counts as one.
+  std::size_t beat() const { return beat_; }
+  const std::vector<Beat>& beats() const { return beats_; }
+  const Beat& shown_beat() const { return beats_[beat_]; }
+  // Returns null if the shown step has no beats.
+  const Text* sentence() const { return sentence_of(lesson_, shown_beat()); }
+  std::size_t step() const { return shown_beat().step; }
+  const Step& shown_step() const { return lesson_.steps[step()]; }
   // Returns how many parts of the shown step are visible, including an open question or task.
   std::size_t shown_parts() const;
   Waits waits() const { return waits_; }
-  bool at_last_step() const { return step_ + 1 == lesson_.steps.size(); }
-  bool finished() const { return at_last_step() && waits_ == Waits::kNothing; }
+  bool at_last_step() const { return step() + 1 == lesson_.steps.size(); }
+  bool finished() const { return beat_ + 1 == beats_.size() && waits_ == Waits::kNothing; }
 
   const Predict* asked() const;  // null: nothing is asked
   // A learner who returns to a step may answer the questions skipped there. Returns the first such
@@ -58,6 +64,8 @@ class Walkthrough {
   bool decided(const Predict& predict) const;
   // True if the learner has answered, and Choice::right of that option no longer waits for the run.
   bool has_verdict(const Predict& predict) const;
+  // Returns the wrong options that the learner has tried, the first one first.
+  std::vector<std::size_t> tries_at(const Predict& predict) const;
   Score score() const;
 
   std::size_t done_parts() const { return progress().cursor; }  // in the shown step
@@ -76,13 +84,15 @@ class Walkthrough {
   // The lesson's position in the run. During a task, it is after the moves that were played.
   const Moment& here() const { return progress().here; }
 
-  // Returns the last event of the step before. In the first step, that is its preparation.
-  std::uint64_t step_begins_after() const { return progress().begins_after; }
+  // Returns where the beat before has ended. In the first beat, that is after its preparation.
+  const sim::Position& beat_begins_at() const { return progress().begins_at; }
 
   // --- These play blocks until the lesson waits for the learner. If a block fails, the error
   // begins with its file and line, and the lesson is stuck.
   Status begin(session::Session& session);
   Status answer(session::Session& session, std::size_t choice);
+  // Leaves the question open for another try. The first try counts as the learner's answer.
+  void try_wrong(std::size_t choice);
   // Answers the question that open_again() returns. Plays no blocks.
   void answer_again(std::size_t choice);
   // Skips the question.
@@ -96,14 +106,16 @@ class Walkthrough {
   // Plays the rest of the model answer, and continues. Also call it when the learner has reached
   // the goal in another way.
   Status show(session::Session& session);
-  // These go to the next or the previous step, if any. next() REQUIRES: the shown step is over.
+  // These go to the next or the previous beat, if any. next() REQUIRES: the shown beat is over.
   Status next(session::Session& session);
   Status back(session::Session& session);
-  // Does what Page Down does: skips the question, plays the model answer, or goes to the next step.
+  // Does what Page Down does: skips the question, plays the model answer, or goes to the next beat.
   Status go_on(session::Session& session);
-  // Goes to a step that was shown before.
+  // These go to a step or a beat that was shown before.
   Status go_to(session::Session& session, std::size_t step);
-  std::size_t reached_step() const { return furthest_; }
+  Status go_to_beat(session::Session& session, std::size_t beat);
+  std::size_t reached_beat() const { return furthest_; }
+  std::size_t reached_step() const { return beats_[furthest_].step; }
   // Moves the session to here(). If the learner has deleted that branch, this starts over.
   Status come_back(session::Session& session);
 
@@ -119,18 +131,23 @@ class Walkthrough {
   std::function<void(const Commands*)> on_block;
 
  private:
-  // How far a step has been played.
+  // How far a beat has been played.
   struct Progress {
-    std::size_t cursor = 0;  // parts that are done
+    std::size_t cursor = 0;  // the step's parts that are done
     bool reached = false;
     bool showed = false;
     Moment here{};
     sim::Digest digest{};  // at `here`
-    std::uint64_t begins_after = 0;
+    sim::Position begins_at{};
     std::optional<Attempt> attempt{};
   };
-  Progress& progress() { return progress_[step_]; }
-  const Progress& progress() const { return progress_[step_]; }
+  Progress& progress() { return progress_[beat_]; }
+  const Progress& progress() const { return progress_[beat_]; }
+  std::vector<Progress> no_progress() const;
+  // Returns the step's first beat, or the number of beats if there is no such step.
+  std::size_t first_beat_of(std::size_t step) const;
+  // Returns the place of the model answer among the step's parts, or the beat's end if it has none.
+  std::size_t place_of_answer() const;
   // Without `asks`, it passes the questions that have no answer.
   Status advance(session::Session& session, bool asks = true);
   void mark_here(const session::Session& session);
@@ -144,14 +161,16 @@ class Walkthrough {
                     std::span<const scenario::Statement> statements);
 
   Lesson lesson_;
-  std::size_t step_ = 0;
+  std::vector<Beat> beats_;
+  std::size_t beat_ = 0;
   std::size_t furthest_ = 0;
   Waits waits_ = Waits::kNothing;
-  std::vector<Progress> progress_;  // one for each step
+  std::vector<Progress> progress_;  // one for each beat
   // The chosen options, by Predict::index. A skipped question has nullopt.
   std::map<std::size_t, std::optional<std::size_t>> answers_;
-  std::set<std::size_t> open_again_;  // skipped questions of the shown step
-  std::set<std::size_t> judged_;      // by Predict::index
+  std::map<std::size_t, std::vector<std::size_t>> tries_;  // likewise
+  std::set<std::size_t> open_again_;                       // skipped questions of the shown beat
+  std::set<std::size_t> judged_;                           // by Predict::index
   // The first and the last event of each hidden block that was played.
   std::vector<std::pair<std::uint64_t, std::uint64_t>> hidden_;
   std::vector<std::pair<sim::Position, sim::Position>> trims_;

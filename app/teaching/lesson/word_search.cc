@@ -4,9 +4,11 @@
 #include <cmath>
 #include <functional>
 #include <map>
+#include <tuple>
 
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
+#include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/node_names.h"
@@ -64,7 +66,9 @@ std::vector<std::string> words_to_find(std::string_view question) {
 // lessons' "node".
 std::vector<std::string> in_words_of_lessons(std::vector<std::string> words) {
   constexpr std::string_view kCommon =
-      " a an are at be can do does happen how i if in is it of the to we what when why you ";
+      " a about an and are at be can do does for get gets happen how i if in is it mean my of on"
+      " or raft that the there to we what when which who why with you"
+      " 什么 为什 怎么 么办 是什 会怎 可以 如何 如果 ";
   const auto is_common = [&](const std::string& word) {
     return kCommon.find(" " + word + " ") != std::string_view::npos;
   };
@@ -113,6 +117,8 @@ void add_sentences(std::string_view text, double weight, WordSearch::Section& se
 WordSearch::Section section_of_step(const Step& step, const std::vector<std::string>& names) {
   WordSearch::Section section{with_names(step.title, names)};
   section.passages.push_back({section.title, kInStepTitle});
+  section.questions = step.answers;
+  for (const std::string& question : step.answers) section.passages.push_back({question, kOnWall});
   const auto add = [&](const Text& text, double weight) {
     add_sentences(with_names(plain(text), names), weight, section);
   };
@@ -158,6 +164,24 @@ std::string best_sentence(const WordSearch::Section& step, const RareWords& word
   return best;
 }
 
+// Returns how well a listed question fits, from 0 to 1. Of two that have the words, the one with
+// fewer others fits better.
+double fit_of_question(const std::string& question, const RareWords& words) {
+  double all = 0, had = 0, found = 0;
+  for (const auto& [word, rarity] : words) {
+    // Half of the pairs in a Chinese question straddle two words, so one that no lesson has is
+    // none.
+    if (rarity == 0) continue;
+    all += rarity;
+    if (!has_beginning(question, word)) continue;
+    had += rarity;
+    ++found;
+  }
+  if (found == 0) return 0;
+  const auto own = static_cast<double>(in_words_of_lessons(words_to_find(question)).size());
+  return had / all * (0.8 + 0.2 * std::min(1.0, found / own));
+}
+
 bool lesson_has_word(const WordSearch::Entry& entry, std::string_view word) {
   const auto has = [word](const auto& section) { return weight_of_word(section, word) > 0; };
   return has(entry.head) || std::any_of(entry.steps.begin(), entry.steps.end(), has);
@@ -185,9 +209,17 @@ std::vector<WordSearch::Found> WordSearch::rank(const std::vector<std::string>& 
     const auto count = std::count_if(entries_.begin(), entries_.end(),
                                      [&](const Entry& one) { return lesson_has_word(one, word); });
     rare[word] =
-        std::log(static_cast<double>(entries_.size() + 2) / static_cast<double>(count + 1));
+        count == 0 && !is_in_word(word.front())
+            ? 0
+            : std::log(static_cast<double>(entries_.size() + 2) / static_cast<double>(count + 1));
   }
-  std::multimap<double, Found, std::greater<>> ranked;
+  const auto unknown =
+      std::count_if(rare.begin(), rare.end(), [](const auto& one) { return one.second == 0; });
+  // A Chinese question about something else has few pairs that any lesson knows.
+  const bool is_known = 3 * unknown < 2 * std::ssize(rare);
+  constexpr double kLeastFit = 0.5;
+  // The keys: how well a listed question fits, whether the step answers, and the score.
+  std::multimap<std::tuple<double, bool, double>, Found, std::greater<>> ranked;
   for (std::size_t i = 0; i < entries_.size(); ++i) {
     const Entry& entry = entries_[i];
     Found found{i};
@@ -207,9 +239,27 @@ std::vector<WordSearch::Found> WordSearch::rank(const std::vector<std::string>& 
     found.has_all_words = std::all_of(words.begin(), words.end(), [&](const std::string& word) {
       return lesson_has_word(entry, word);
     });
+    double fit = 0;
+    for (std::size_t step = 0; is_known && step < entry.steps.size(); ++step) {
+      for (const std::string& question : entry.steps[step].questions) {
+        const double own = fit_of_question(question, rare);
+        if (own <= std::max(fit, kLeastFit)) continue;
+        fit = own;
+        found.step = step;
+        found.excerpt = question;
+      }
+    }
+    found.is_listed = fit > 0;
+    const auto is_in_step = [&](const RareWords::value_type& word) {
+      return word.second == 0 || weight_of_word(entry.steps[found.step], word.first) > 0 ||
+             weight_of_word(entry.head, word.first) > 0;
+    };
+    found.answers =
+        found.is_listed || (is_known && std::all_of(rare.begin(), rare.end(), is_in_step));
     // An earlier lesson needs less knowledge.
     const std::size_t lateness = 3 * entries_.size() / 2 + i;
-    ranked.emplace(score / static_cast<double>(lateness), std::move(found));
+    const double worth = (found.is_listed ? 1 : score) / static_cast<double>(lateness);
+    ranked.emplace(std::tuple(fit, found.answers, worth), found);
   }
   std::vector<Found> all;
   for (auto& [score, found] : ranked) all.push_back(std::move(found));
@@ -233,6 +283,10 @@ std::vector<WordSearch::Found> WordSearch::find(std::string_view question) const
   if (words != last_words_) last_found_ = rank(words);
   last_words_ = std::move(words);
   return last_found_;
+}
+
+std::string not_covered_words() {
+  return words::tr("The course does not cover this question. Try fewer words, or other ones.");
 }
 
 }  // namespace lesson

@@ -93,6 +93,20 @@ void add_counts(Book<M>& book) {
     return is_named(*m.record->entry({m.count->index, m.count->term.value}), s.text(1)) &&
            counts_copies(m);
   });
+  book.claim("copies {1} knows of", [](const Said& s, M& m) {
+    const NodeState leader = m.record->node(s.node(1), m.now);
+    return leader.leads() && seats_are_right(m, leader.members, [&](NodeId id) {
+             const auto confirms = [&](const Fact& fact) {
+               return fact.kind == FactKind::kReceive && fact.from.node == id &&
+                      fact.to.node == s.node(1) && fact.content != nullptr &&
+                      fact.content->type == raft::MessageType::kAppendReply &&
+                      !fact.content->reject && fact.content->term.value == leader.term &&
+                      fact.content->index.value >= m.count->index;
+             };
+             return id == s.node(1) ? leader.durable >= m.count->index
+                                    : m.record->last(0, m.now, confirms) != nullptr;
+           });
+  });
   book.claim("copies, old list",
              [](const Said&, M& m) { return m.count->outgoing && counts_copies(m); });
   book.claim("copies, new list",

@@ -68,6 +68,12 @@ void expect_true_pictures(Book<ClassMoment>& book, const Run& run, std::uint64_t
     play.show(stage, {});
     found += false_claims(book, play.content(), {&record, now});
     cues.push_back({.at = session.position(), .focus = focus_for(seed, session.view())});
+    if (const sim::NodeView* leader = session.view().node(session.view().leader))
+      cues.push_back({.at = session.position(),
+                      .focus = {1,
+                                "",
+                                {{lesson::FocusKind::kLog, {}, {}, leader->last.value, ""},
+                                 {lesson::FocusKind::kShow, {}, {}, 0, "known"}}}});
     for (const char* value : {"members", "term", "timeout"})
       cues.push_back({.at = session.position(),
                       .focus = {1, "", {{lesson::FocusKind::kShow, {}, {}, 0, value}}}});

@@ -276,6 +276,7 @@ void add_command_claims(StoryBook& book) {
   book.claim("The command “{1}” runs", [](const Said& said, Reading& r) {
     return r.tells([&](const KnownRun::Given& given) { return shows(said.text(1), given.line); });
   });
+  command<sim::SetTimer>(book, {"The election timer of {1} is set by hand"}, kAtNode);
   add_member_commands(book);
   add_machine_commands(book);
   add_disk_commands(book);

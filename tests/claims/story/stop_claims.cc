@@ -205,8 +205,14 @@ void add_stop_claims(StoryBook& book) {
   // The clauses inside tell commands on that side of the title's event.
   for (const bool before : {true, false}) {
     book.claim(before ? "Before that: {1}" : "Then: {1}", [before](const Said&, Reading& r) {
-      (before ? r.to : r.from).events = r.memory->shown - (before ? 1 : 0);
-      return r.memory->shown != 0;
+      // Without such an event, the title tells the step's last restart.
+      const Fact* restart = r.run->last(r.from.events + 1, r.now(), [](const Fact& fact) {
+        return fact.kind == FactKind::kRestart;
+      });
+      const bool follows_restart = before && r.memory->shown == 0 && restart != nullptr;
+      const std::uint64_t present = follows_restart ? restart->event : r.memory->shown;
+      (before ? r.to : r.from).events = present - (before ? 1 : 0);
+      return present != 0;
     });
   }
   // The teacher's own point quotes an answer of Why, which has its claims in tests/claims/why.

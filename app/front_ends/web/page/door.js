@@ -2,11 +2,11 @@
 
 const openDoor = () => {
   const door = /** @type {HTMLScriptElement} */ (document.currentScript), query = new URLSearchParams(location.search);
-  const inChinese = (query.get('lang') ?? navigator.language).startsWith('zh');
   /** @param {string} name */
   const stored = (name) => {
     try { return localStorage.getItem('raftarium.' + name) ?? ''; } catch { return ''; }
   };
+  const inChinese = (query.get('lang') ?? (stored('language') || navigator.language)).startsWith('zh');
   const bare = location.hash === '' && [...query.keys()].every((name) => name === 'lang' || name === 'learn') && !isEmbedded();
   if (bare && (query.has('learn') || !(stored('settings') || stored('learning')))) {
     const of = standingsIn(stored('learning')), next = nextAmong((door.dataset.lessons ?? '').split(' '), of);

@@ -43,7 +43,10 @@ const PROGRESS_HEAD = '{"raftarium":"learning","version":1}\n';
 const loadProgress = async (file) => {
   const head = await file.slice(0, PROGRESS_HEAD.length - 1).text();
   if (![PROGRESS_HEAD, PROGRESS_HEAD.replace('1', '2')].includes(head + '\n')) return false;
-  page.keep('learning', settings.get('learning') + (await file.text()).trimEnd() + '\n');
+  const text = (await file.text()).trimEnd();
+  // A file that is cut off ends inside a line.
+  try { JSON.parse(text.slice(text.lastIndexOf('\n') + 1)); } catch { return false; }
+  page.keep('learning', settings.get('learning') + text + '\n');
   return true;
 };
 

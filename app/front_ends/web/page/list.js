@@ -17,25 +17,55 @@ const showStandings = () => {
   for (const link of /** @type {HTMLAnchorElement[]} */ (all('.chapters a'))) {
     link.children[1].textContent = filled(link.dataset.count, all(link.hash + ' .finished').length, all(link.hash + ' .card').length);
   }
-  const name = nextAmong(cards.map((card) => card.dataset.name ?? ''), standing);
-  const next = cards.find((card) => card.dataset.name === name);
+  // In the course, puzzles are optional.
+  const lessons = cards.filter((card) => !card.classList.contains('extra')), path = lessons.length > 0 ? lessons : cards;
+  const name = nextAmong(path.map((card) => card.dataset.name ?? ''), standing);
+  const next = path.find((card) => card.dataset.name === name);
   const link = /** @type {HTMLAnchorElement} */ (element('go-on'));
   link.hidden = next === undefined;
   if (next === undefined) return;
   const { step, steps } = of(next);
-  link.href = next.href + (step > 0 ? '#step-' + step : '');
+  link.href = next.href.split('#')[0] + (step > 0 ? '#step-' + step : '');
   link.children[0].textContent = filled(cards.some((card) => of(card).at > 0) ? link.dataset.goOn : link.dataset.begin, all('small', next)[0].textContent);
   link.children[1].textContent = all('b', next)[0].textContent;
   link.children[2].textContent = step > 0 ? filled(link.dataset.step, step, steps) : '';
 };
 
-/** @param {string} text */
+/**
+ * Returns the stems of the words. Chinese has no blanks, so each pair of its characters counts as a word.
+ * @param {string} text
+ */
+const wordsOf = (text) => [...text.toLowerCase().matchAll(/[a-z0-9]+|(?=(\p{Script=Han}{2}))/gu)].map(
+  (found) => found[1] ?? found[0].replace(/^(.{4,}?)(ing|ed|s)$/, '$1'));
+
+/**
+ * Returns how well each listed question fits, from 0 to 1. Rare words count most.
+ * @param {string} text
+ */
+const fitsOf = (text) => {
+  const listed = all('.asks').map((one) => ({ one, words: wordsOf(one.textContent ?? '') }));
+  const asked = wordsOf(text).map((word) => ({ word, count: listed.filter(({ words }) => words.includes(word)).length }));
+  // Half of the pairs in a Chinese question straddle two words, so an unknown pair counts little.
+  const weightOf = (/** @type {{word: string, count: number}} */ { word, count }) =>
+    (count === 0 && word > 'zz' ? 1 : Math.log((listed.length + 1) / (count + 1)));
+  const sumOf = (/** @type {typeof asked} */ some) => some.reduce((sum, one) => sum + weightOf(one), 0);
+  return new Map(listed.map(({ one, words }) => [one, sumOf(asked.filter(({ word }) => words.includes(word))) / (sumOf(asked) || 1)]));
+};
+
+/**
+ * A card that lists such a question shows it, and leads to its step. Only if there is none, the search looks at the cards' texts.
+ * @param {string} text
+ */
 const search = (text) => {
-  const words = text.toLowerCase().split(/\s+/);
-  for (const card of all('.card')) {
-    const has = `${all('.name, .idea', card).map((one) => one.textContent).join(' ')} ${card.dataset.text}`.toLowerCase();
-    card.hidden = !words.every((word) => has.includes(word));
-  }
+  const words = text.toLowerCase().split(/[\s?？]+/), cards = /** @type {HTMLAnchorElement[]} */ (all('.card'));
+  const fits = fitsOf(text), best = Math.max(0.5, ...fits.values());
+  const answers = cards.map((card) => all('.asks', card).find((one) => (fits.get(one) ?? 0) >= Math.max(0.5, best - 0.1)));
+  cards.forEach((card, i) => {
+    const has = `${card.textContent} ${card.dataset.text}`.toLowerCase();
+    for (const one of all('.asks', card)) one.hidden = one !== answers[i];
+    card.href = card.href.split('#')[0] + (answers[i] ? '#step-' + answers[i].dataset.step : '');
+    card.hidden = answers.some(Boolean) ? !answers[i] : !words.every((word) => has.includes(word));
+  });
   for (const chapter of all('.all section')) chapter.hidden = all('.card:not([hidden])', chapter).length === 0;
   element('none').hidden = all('.card:not([hidden])').length > 0;
 };
@@ -55,6 +85,10 @@ const startList = async () => {
   showStandings();
   addEventListener('pageshow', showStandings);
   addEventListener('keydown', moveInGrid);
+  addEventListener('click', (event) => {
+    const card = around(event, '.card');
+    if (card && all('.asks:not([hidden])', card).length > 0) tab.set('asked', card.dataset.name ?? '');
+  });
   const field = /** @type {HTMLInputElement} */ (element('search'));
   field.addEventListener('input', () => search(field.value));
   field.addEventListener('keydown', (event) => { if (event.key === 'Escape') search(field.value = ''); });

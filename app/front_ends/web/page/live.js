@@ -39,15 +39,28 @@ const act = (line) => {
   redraw();
 };
 
-let movedAt = -1000;
+/** @type {MouseEvent | null} */
+let lastPress = null;
+
+/**
+ * The second tap of a double tap must not hit what has appeared under the finger.
+ * @param {MouseEvent} event
+ */
+const guardAgainstSecondTap = (event) => {
+  const before = lastPress, repeats = event.detail > 1 || (event instanceof PointerEvent && event.pointerType === 'touch');
+  if (!around(event, 'button, a')) return;
+  if (repeats && before && event.timeStamp - before.timeStamp < 300 && Math.hypot(event.clientX - before.clientX, event.clientY - before.clientY) < 30) {
+    event.preventDefault();
+    event.stopPropagation();
+  } else {
+    lastPress = event;
+  }
+};
 
 /** @param {MouseEvent} event */
 const onClick = (event) => {
   const line = around(event, '[data-act]:not([aria-disabled])')?.dataset.act;
-  // A double click makes one move, not two.
-  const twice = event.detail > 1 && event.timeStamp - movedAt < 300;
-  if (line?.startsWith('move')) movedAt = event.timeStamp;
-  if (line && !twice) act(line);
+  if (line) act(line);
   if (!around(event, '.more summary')) all('.more').forEach((menu) => menu.removeAttribute('open'));
   const copier = around(event, '[data-copy]');
   if (copier && early === null) copy(linkAddress() + '#' + ask('page_fragment'), () => remark(copier.dataset.copy ?? ''));
@@ -113,9 +126,13 @@ const followSheet = () => {
   for (const copier of all('[data-copy]')) copier.hidden = linkAddress() === '';
 };
 
+/** The name under which the tab keeps what the reader has done on this page. */
+const keptName = () => 'page.' + (element('page').dataset.name || location.pathname);
+
 /** @param {string} run the run of a link, or '' */
 const startLive = async (run) => {
-  const shown = element('page'), name = 'page.' + (shown.dataset.name || location.pathname);
+  const shown = element('page'), name = keptName();
+  document.addEventListener('click', guardAgainstSecondTap, true);
   document.addEventListener('click', onClick);
   for (const use of ['pointerdown', 'focusin', 'click']) document.addEventListener(use, aimAtMoment);
   for (const slider of /** @type {HTMLInputElement[]} */ (all('#share'))) slider.addEventListener('input', () => act('share ' + slider.value));
@@ -139,4 +156,5 @@ const startLive = async (run) => {
   document.documentElement.classList.add('live');
   cancelAnimationFrame(frameDue);
   drawFrame();
+  if (shown.classList.contains('lesson')) readLive();
 };

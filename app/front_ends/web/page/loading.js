@@ -9,7 +9,9 @@ const beside = new Map();
 
 /** @param {string} name a file of the folder beside the page */
 const fetchBeside = async (name) => {
-  const response = await fetch(document.documentElement.dataset.root + name);
+  const response = await fetch(document.documentElement.dataset.root + name).catch(() => {
+    throw new Error(chinese ? '网络连接中断了。请检查网络，然后重新加载本页。' : 'The connection was lost. Check your network, then reload this page.');
+  });
   if (response.ok) return response;
   throw new Error(chinese ? `无法加载 ${name}（HTTP ${response.status}）。请把整个 site 文件夹复制到服务器上。`
     : `${name} cannot be loaded (HTTP ${response.status}). Copy the whole folder site to the host.`);

@@ -9,6 +9,7 @@ const showChosen = (chosen) => {
 
 /** @param {Frame} frame */
 const showSections = (frame) => {
+  if (hasBeats() && !sections()[frame.section].classList.contains('playing')) scrollTo(0, 0);
   sections().forEach((section, i) => {
     section.classList.toggle('playing', i === frame.section);
     section.classList.toggle('veiled', frame.veiled.includes(i));
@@ -19,10 +20,20 @@ const showSections = (frame) => {
 
 let reached = 'section 0';
 
+/** A lesson in beats shows one section at a time, and its buttons turn them. */
+const hasBeats = () => element('page').classList.contains('beats');
+
+/** Turns to the step that the address names. */
+const followLinkedStep = () => {
+  const linked = sections().findIndex((section) => section.id !== '' && '#' + section.id === location.hash);
+  if (hasBeats() && linked > 0) act('section ' + linked);
+};
+
 const followScrolling = () => {
   const line = innerHeight * (innerWidth < 900 ? 0.62 : 0.46);
   const passed = sections().filter((section) => !section.classList.contains('veiled') && section.getBoundingClientRect().top < line);
   const inside = all('#inside[open]').find((one) => one.offsetHeight > 0 && one.getBoundingClientRect().top < innerHeight);
+  if (hasBeats() && !inside) return;
   const now = inside ? 'inside ' + inside.dataset.event : 'section ' + (scrollY < 40 ? 0 : Math.max(0, passed.length - 1));
   if (now !== reached) act(now);
   reached = now;
@@ -41,12 +52,24 @@ const moveAmongOptions = (event) => {
   event.preventDefault();
 };
 
+/** Call when the program has drawn its first frame. Until then, no question holds the reader up, so the end does not count. */
+const readLive = () => {
+  const [arrival] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
+  if (arrival?.type === 'navigate') followLinkedStep();
+  // On a tall screen, the reader finishes before the last section reaches the line.
+  new IntersectionObserver((seen) => {
+    if (seen.some((one) => one.isIntersecting)) act('finish');
+  }).observe(all('article footer')[0]);
+};
+
 const followReading = () => {
+  element('page').classList.toggle('turns', hasBeats());
+  if (tab.get('asked') === element('page').dataset.name) act('look-up');
+  tab.set('asked', '');
   addEventListener('scroll', followScrolling, { passive: true });
   followScrolling();
   const [article] = all('article');
-  // On a tall screen, the reader finishes before the last section reaches the line.
-  new IntersectionObserver((seen) => { if (seen.some((one) => one.isIntersecting)) act('finish'); }).observe(all('article footer')[0]);
+  addEventListener('hashchange', followLinkedStep);
   article.addEventListener('keydown', moveAmongOptions);
   // The program may still be loading.
   article.addEventListener('click', (event) => {
@@ -73,6 +96,7 @@ const followReading = () => {
     slider.addEventListener('input', (event) => {
       const { value } = /** @type {HTMLInputElement} */ (event.target);
       for (const one of all('[data-value]', slider)) one.classList.toggle('chosen', one.dataset.value === value);
+      if (hasBeats()) act('slide ' + value);
     });
   }
 };

@@ -125,6 +125,8 @@ const start = async () => {
   const usesWindow = starts && (wantsWindow() || (wishes.has('lesson') && await turnTo('lessons/' + wishes.get('lesson')) !== ''));
   document.documentElement.setAttribute('lang', element('page').lang);
   mendLinks(document);
+  // The site's front door remembers the language that the reader has chosen.
+  for (const link of all('.bar a[lang]')) link.addEventListener('click', () => settings.set('language', link.lang));
   if (usesWindow) await startWindow();
   else if (element('page').classList.contains('list')) await startList();
   else await startLive(element('page').classList.contains('start') ? broughtRun() : '');

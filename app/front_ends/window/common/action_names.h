@@ -26,6 +26,11 @@ inline constexpr Action kOwnCore{"session.own_core"};
 inline constexpr Action kEditCheck{"checks.edit"};
 inline constexpr Action kLeaveCheck{"checks.back"};
 
+// features/lessons
+inline constexpr Action kLessons{"lesson.list"};
+inline constexpr Action kLessonGoOn{"lesson.go_on"};
+inline constexpr Action kLessonReturn{"lesson.menu_return"};
+
 // features/sharing
 inline constexpr Action kExport{"file.export"};
 inline constexpr Action kCopySlide{"story.copy_slide"};

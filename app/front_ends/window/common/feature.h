@@ -38,7 +38,6 @@ enum class Place : std::uint8_t {
   kEditor,  // a mode that hides the run, instead of all later places
   kBanner,
   kLeft,
-  kLesson,
   kStage,
   kCaption,
   kLogs,

@@ -178,7 +178,7 @@ Status render_trace_png(const std::string& trace, const session::Target& target,
 }
 
 Status render_lesson_png(const std::string& lesson, std::uint64_t step, const ShotOptions& options,
-                         const std::string& path) {
+                         const std::string& path, std::uint64_t beat) {
   RAFT_TRY_ASSIGN(session::Session beside, session::Session::start({}));
   return render(beside, options, path, [&](App& app) -> Status {
     if (Puzzling::takes(lesson)) return open_puzzle(app, lesson, step == 0 ? 0 : step - 1);
@@ -186,11 +186,17 @@ Status render_lesson_png(const std::string& lesson, std::uint64_t step, const Sh
     const std::size_t steps = app.part<Guide>().lesson()->walk().lesson().steps.size();
     if (step < 1 || step > steps)
       return Error{Code::kInvalidArgument, lesson + " has the steps 1 to " + std::to_string(steps)};
-    while (app.part<Guide>().lesson()->walk().step() + 1 < step) {
-      app.perform(action::kLessonNext);
-      if (!app.part<Guide>().lesson()->error.empty())
-        return Error{Code::kInvalidArgument, app.part<Guide>().lesson()->error};
-    }
+    const LessonRun& run = *app.part<Guide>().lesson();
+    const std::size_t beats = std::max<std::size_t>(
+        run.walk().lesson().steps[static_cast<std::size_t>(step - 1)].beats.size(), 1);
+    if (beat < 1 || beat > beats)
+      return Error{Code::kInvalidArgument, "that step has the beats 1 to " + std::to_string(beats)};
+    app.part<Guide>().pass_to(static_cast<std::size_t>(step - 1));
+    app.part<Guide>().pass_until([wanted = run.walk().beat() + beat - 1](const auto& walk) {
+      return walk.beat() >= wanted;
+    });
+    if (!run.error.empty() && run.walk().step() + 1 < step)
+      return Error{Code::kInvalidArgument, run.error};
     return ok();
   });
 }

@@ -60,7 +60,7 @@ Layout with_console(Layout l) {
 // The picture is at the left of the text, or above it in an upright window.
 Layout guide_layout(Layout l, const LayoutWishes& wishes) {
   constexpr float kHead = 52, kPage = 340, kWithPage = 1180, kConsole = 92;
-  l.guide = l.has_lesson = true;
+  l.guide = true;
   l.header = {0, 0, l.w, kHead};
   const float tape =
       wishes.tape && !l.narrow ? kAboveTape + scene::tape_height(tape_form(l.h)) + 2 : 0;
@@ -172,13 +172,12 @@ namespace {
 
 // Returns its width, which is 0 if there is none.
 float add_left_pane(Layout& l, const LayoutWishes& wishes, float top, float height) {
-  constexpr float kFaults = 312, kLesson = 448;
+  constexpr float kFaults = 312;
   l.has_faults = wishes.faults;
-  l.has_lesson = wishes.lesson && !wishes.faults && l.w >= kLessonBesideFrom;
   l.has_script = wishes.script && !wishes.faults;
   const float script = script_width(l, wishes);
-  const float width = wishes.faults ? kFaults : l.has_lesson ? kLesson : l.has_script ? script : 0;
-  (wishes.faults ? l.faults : l.has_lesson ? l.lesson : l.script) = {0, top, width, height};
+  const float width = wishes.faults ? kFaults : l.has_script ? script : 0;
+  (wishes.faults ? l.faults : l.script) = {0, top, width, height};
   return width;
 }
 
@@ -201,9 +200,8 @@ Layout layout_parts(float w, float h, const LayoutWishes& wishes) {
   if (wishes.guide) return guide_layout(l, wishes);
   constexpr float kQuickBeside = 1240, kQuickRow = 36;
   l.quick_beside = wishes.quick && w >= kQuickBeside;
-  // Leave out the row of quick actions when charts or a list need the height.
-  if (wishes.quick && !l.quick_beside && !wishes.charts && !wishes.lesson)
-    l.quick_above = kQuickRow;
+  // Leave out the row of quick actions when charts need the height.
+  if (wishes.quick && !l.quick_beside && !wishes.charts) l.quick_above = kQuickRow;
   const float time_h = kAboveTape + scene::tape_height(tape_form(h)) +
                        (wishes.footnote ? 20.0F : 2.0F) + l.quick_above +
                        static_cast<float>(wishes.lanes) * scene::kKeptLane;
@@ -217,11 +215,9 @@ Layout layout_parts(float w, float h, const LayoutWishes& wishes) {
   const float body_h = std::max(1.0f, time_y - top);
   const float left = l.tabbed ? 0 : add_left_pane(l, wishes, top, body_h);
   float right = w, logs_h = rows_height(l, wishes, body_h);
-  const bool instead = wishes.lesson && !l.has_lesson && !wishes.pane && !wishes.compare;
-  l.has_pane = !l.narrow && (wishes.compare ? !l.tabbed : wishes.pane || instead);
+  l.has_pane = !l.narrow && (wishes.compare ? !l.tabbed : wishes.pane);
   if (l.has_pane) {
     float pane_w = w >= 1800 ? 456 : 376;
-    if (instead) pane_w = l.small ? 400 : 456;
     if (l.tabbed) pane_w = 340;
     if (wishes.step) pane_w = step_pane_width(l);
     constexpr float kLeast = 300, kStage = 420;  // minimum widths of the pane and the stage
@@ -255,7 +251,7 @@ Layout layout_parts(float w, float h, const LayoutWishes& wishes) {
   l.stage = {left, top, stage_w, std::max(1.0f, logs_y - top)};
   // On a short phone, a caption would leave no room for the pane's content.
   constexpr float kShortPhone = 560;
-  const bool pane_first = instead || wishes.compare || (wishes.page && body_h < kShortPhone);
+  const bool pane_first = wishes.compare || (wishes.page && body_h < kShortPhone);
   if (l.narrow && is_upright(w, h) && !pane_first) add_caption(l, body_h);
   const float lower_y = l.has_caption ? l.caption.bottom() + 4 : logs_y;
   const scene::Box lower{left, lower_y, stage_w, std::max(1.0f, time_y - lower_y)};
@@ -267,10 +263,6 @@ Layout layout_parts(float w, float h, const LayoutWishes& wishes) {
     l.has_logs = true;
     if (wishes.compare) widen_compared_rows(l);
   }
-  if (instead) {
-    std::swap(l.has_pane, l.has_lesson);
-    std::swap(l.pane, l.lesson);
-  }
   return with_step_table(with_class_stage(l, wishes), wishes);
 }
 
@@ -279,7 +271,7 @@ Layout layout_parts(float w, float h, const LayoutWishes& wishes) {
 Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   constexpr float kAskedAgain = 46;
   Layout l = layout_parts(w, h - wishes.foot, wishes);
-  if (!wishes.asks_again || !l.has_lesson || l.lesson.h < 3 * kAskedAgain) return l;
+  if (!wishes.asks_again || !l.guide || l.lesson.h < 3 * kAskedAgain) return l;
   l.asked_again = {l.lesson.x, l.lesson.y, l.lesson.w, kAskedAgain};
   l.lesson.y += kAskedAgain;
   l.lesson.h -= kAskedAgain;

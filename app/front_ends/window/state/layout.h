@@ -35,14 +35,10 @@ struct Layout {
   bool class_picture = false, notes = false;
   bool guide = false;  // the lesson screen: header, stage, lesson, and what the step asks for
   bool has_pane = false, has_script = false, has_faults = false, has_logs = false,
-       has_lesson = false, has_lesson_bar = false, has_caption = false;
+       has_lesson_bar = false, has_caption = false;
 };
 
-// In a window at least this wide, the list of lessons gets its own pane on the left. In a narrower
-// window it takes the place of the right pane.
-inline constexpr float kLessonBesideFrom = 1440;
-
-// For the pane of a lesson, a puzzle or their lists. A line of prose has about 48 characters.
+// For the pane of a lesson or a puzzle. A line of prose has about 48 characters.
 float guide_margin(const Layout& l);
 float prose_size(const Layout& l);
 
@@ -58,8 +54,7 @@ struct LayoutWishes {
   bool footnote = false;         // a remark stands below the tape
   bool banner = false;
   bool faults = false;
-  bool lesson = false;  // the list of lessons or of puzzles
-  bool guide = false;   // the lesson screen. It has a page if `pane`, and the tape if `tape`
+  bool guide = false;  // the lesson screen. It has a page if `pane`, and the tape if `tape`
   bool tape = false;
   bool lesson_bar = false;  // the way back to the lesson screen
   bool page = false;        // the user has selected something that the right pane shows

@@ -13,6 +13,7 @@
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/playlist.h"
+#include "app/teaching/lesson/verdict.h"
 
 namespace ui {
 namespace {
@@ -21,6 +22,10 @@ std::filesystem::file_time_type time_of(const std::string& path) {
   std::error_code error;
   const auto time = std::filesystem::last_write_time(path, error);
   return error ? std::filesystem::file_time_type{} : time;
+}
+
+std::string next_in_chapter(const std::string& path) {
+  return lesson::comes_along(path) && lesson::ends_chapter(path) ? "" : lesson::next_beside(path);
 }
 
 void add_lectures(bool chinese, std::vector<LessonEntry>& out) {
@@ -46,10 +51,19 @@ std::size_t LessonRun::parts_in_sight() const {
 }
 
 bool LessonRun::tells_verdict(const lesson::Predict& predict) const {
+  // The learner has tried until the answer was right, and the next beat may be what shows it.
+  if (walk_.sentence() != nullptr && !movement && walk_.answer_to(predict)) return true;
   if (!walk_.decided(predict)) return false;
   const lesson::Part* by = lesson::decides(walk_.shown_step(), predict);
   if (!movement || by == nullptr) return true;
   return by - walk_.shown_step().parts.data() < static_cast<std::ptrdiff_t>(movement->done);
+}
+
+bool LessonRun::allows_another_try(std::size_t choice) const {
+  if (walk_.sentence() == nullptr || walk_.asked() == nullptr || sections_ == nullptr) return false;
+  // The author's run has judged these questions already.
+  const auto judged = lesson::parts_of<lesson::Predict>(sections_->lesson.steps);
+  return lesson::allows_another_try(*judged[walk_.asked()->index], choice);
 }
 
 bool LessonRun::has_reached_goal() const {
@@ -84,8 +98,8 @@ std::vector<LessonEntry> lesson_entries(words::Language language) {
     const lesson::FrontMatter read = lesson::front_matter_of(path);
     const auto number = lesson::number_of(path);
     out.push_back({path, lesson::name_of(path), number ? std::to_string(*number) : "",
-                   read.title.empty() ? lesson::name_of(path) : read.title, read.goal, read.minutes,
-                   false, read.card.idea.empty() ? read.goal : read.card.idea});
+                   read.title.empty() ? lesson::name_of(path) : read.title, read.goal,
+                   read.minutes});
   }
   add_lectures(chinese, out);
   return out;
@@ -93,7 +107,7 @@ std::vector<LessonEntry> lesson_entries(words::Language language) {
 
 LessonRun::LessonRun(std::string path, lesson::Lesson lesson)
     : path_(std::move(path)),
-      next_path_(lesson::next_beside(path_)),
+      next_path_(next_in_chapter(path_)),
       walk_(std::move(lesson)),
       written_(time_of(path_)) {
   play_for_pictures();
@@ -139,7 +153,7 @@ bool LessonRun::speak(words::Language language) {
   if (read && rules_ != 0) read = lesson::with_rules(*std::move(read), rules_);
   if (!read || !walk_.retell(*std::move(read))) return false;
   path_ = twin;
-  next_path_ = lesson::next_beside(path_);
+  next_path_ = next_in_chapter(path_);
   written_ = time_of(path_);
   focus_line = walk_.focus() ? walk_.focus()->line : 0;
   return true;

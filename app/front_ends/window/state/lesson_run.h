@@ -25,7 +25,6 @@ struct LessonEntry {
   std::string path, name, number, title, goal;
   std::uint64_t minutes = 0;
   bool lecture = false;  // a playlist instead of a single lesson
-  std::string idea{};    // one short sentence; the goal if the lesson has none
 };
 // Lists the bundled lessons, translated where possible, followed by the lectures.
 std::vector<LessonEntry> lesson_entries(words::Language language);
@@ -44,7 +43,7 @@ class LessonRun {
   const std::string& path() const { return path_; }
   // Returns a label such as "Lesson 3", if the file has a number.
   std::string number() const;
-  // The next lesson in the same folder, or an empty string.
+  // The next lesson in the same folder and chapter, or an empty string.
   const std::string& next_path() const { return next_path_; }
 
   // Switches to the lesson's text in `language`, and keeps the run. Returns false if there is no
@@ -68,6 +67,8 @@ class LessonRun {
   bool tells_verdict(const lesson::Predict& predict) const;
   // True if the shown step's goal is reached, on the author's run or on the learner's own.
   bool has_reached_goal() const;
+  // True if the learner may try again after choosing this option of the open question.
+  bool allows_another_try(std::size_t choice) const;
   // Returns true if the last step and its animation are over.
   bool finished() const { return walk_.finished() && !movement; }
   bool focuses_on(std::string_view panel) const;
@@ -99,7 +100,7 @@ class LessonRun {
   bool to_top = true;          // scroll to the top in the next frame
   int to_end = 0;              // frames left for scrolling to the newest part
   std::size_t new_from = 0;    // the first part that is new or was just answered
-  std::size_t shown_step = 0, shown_parts = 0;  // what the pane showed at the last update
+  std::size_t shown_beat = 0, shown_parts = 0;  // what the pane showed at the last update
   const lesson::Predict* shown_asked = nullptr;
   std::size_t focus_line = 0;  // the file line of the last applied lesson::Focus; 0: none
   float spare = 0;             // unused pane height; negative if the pane scrolls

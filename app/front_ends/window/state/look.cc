@@ -150,6 +150,7 @@ void Look::adopt(const Settings& settings) {
   state_.kept.start = settings.start_folder;
   state_.recent = settings.recent;
   state_.lectures = settings.lectures;
+  state_.learner = settings.learner;
   state_.lecture_stops = settings.lecture_stops;
   state_.page_address = settings.page;
   state_.last_core = settings.core;
@@ -171,6 +172,7 @@ Settings Look::settings() const {
   out.start_folder = state_.kept.start;
   out.recent = state_.recent;
   out.lectures = state_.lectures;
+  out.learner = state_.learner;
   out.lecture_stops = state_.lecture_stops;
   out.page = state_.page_address;
   out.core = state_.last_core;

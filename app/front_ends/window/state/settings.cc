@@ -74,6 +74,9 @@ bool read_value(std::string_view section, std::string_view key, std::string_view
   if (is("files", "recent")) return read_recent(value, kMostRecent, out.recent);
   if (is("files", "lecture")) return read_recent(value, kMostOwnLectures, out.lectures);
   if (is("files", "stopped")) return read_recent(value, kMostRecent, out.lecture_stops);
+  if (is("learner", "screen")) return read_text(word, out.learner.screen);
+  if (is("learner", "lesson")) return read_text(value, out.learner.lesson);
+  if (is("learner", "beat")) return read_number(value, 1, 100'000, out.learner.beat);
   if (is("links", "page")) return read_text(value, out.page);
   if (is("core", "command")) return read_text(value, out.core);
   return true;  // an unknown key may come from a newer version
@@ -167,6 +170,10 @@ std::string print_settings(const Settings& settings) {
          "\n\n[files]\nfolder = " + (is_one_line(settings.folder) ? settings.folder : "") +
          path_settings(settings) + "\n\n[links]\npage = " + settings.page +
          "\n\n[core]\ncommand = " + settings.core + "\n";
+  if (const LearnerPlace& place = settings.learner;
+      place != LearnerPlace{} && is_one_line(place.lesson))
+    out += "\n[learner]\nscreen = " + place.screen + "\nlesson = " + place.lesson +
+           "\nbeat = " + std::to_string(place.beat) + "\n";
   return out;
 }
 

@@ -10,6 +10,14 @@
 
 namespace ui {
 
+// Where the learner was last, so that a start can go on there.
+struct LearnerPlace {
+  std::string screen{};  // "lesson" or "course"; empty: neither was in sight
+  std::string lesson{};  // the path of the last one that was open
+  int beat = 0;          // see lesson::Walkthrough::beat()
+  bool operator==(const LearnerPlace&) const = default;
+};
+
 struct Settings {
   std::string theme = "dark";   // dark, light, projector
   int scale = 0;                // per cent, 75 to 300; 0: use the screen's scale
@@ -28,6 +36,7 @@ struct Settings {
   std::string start_folder;         // the kept folder that the window starts from; empty: none
   std::vector<std::string> recent;  // see recent.h
   std::vector<std::string> lectures, lecture_stops;  // see UiState
+  LearnerPlace learner;
 
   bool operator==(const Settings&) const = default;
 };

@@ -19,12 +19,13 @@ constexpr Shows joined(std::initializer_list<Shows> sets) {
 constexpr Shows kDrawnLogs{Show::kSetUp, Show::kPractice};
 constexpr Shows kHideTheRun = joined({kDrawnLogs, {Show::kStory}});
 constexpr Shows kOtherModes = joined({kHideTheRun, {Show::kStep}});
-constexpr Shows kLists{Show::kLessonList, Show::kPuzzleList};
+constexpr Shows kCourse{Show::kCourse};
 constexpr Shows kGuides{Show::kLesson, Show::kPuzzle};
 constexpr Shows kForAClass{Show::kDemo, Show::kNotes};
 constexpr Shows kGoWithTheRun =
     joined({kHideTheRun,
             kGuides,
+            kCourse,
             {Show::kProof, Show::kTrial, Show::kCheck, Show::kAllTools, Show::kComparison}});
 
 struct ShowRow {
@@ -36,26 +37,25 @@ struct ShowRow {
 
 // clang-format off
 constexpr std::array<ShowRow, static_cast<std::size_t>(Show::kCount)> kShowRows = {{
-    {.show = Show::kWatch, .closes = kOtherModes},
-    {.show = Show::kStep, .closes = joined({kOtherModes, kLists}), .missing = tr_later("Switch to Step first")},
-    {.show = Show::kSetUp, .closes = joined({kOtherModes, kLists, {Show::kProof, Show::kCheck}}), .missing = tr_later("Switch to Draw logs first")},
-    {.show = Show::kPractice, .closes = joined({kOtherModes, kLists, {Show::kProof, Show::kCheck}})},
+    {.show = Show::kWatch, .closes = joined({kOtherModes, kCourse})},
+    {.show = Show::kStep, .closes = joined({kOtherModes, kCourse}), .missing = tr_later("Switch to Step first")},
+    {.show = Show::kSetUp, .closes = joined({kOtherModes, kCourse, {Show::kProof, Show::kCheck}}), .missing = tr_later("Switch to Draw logs first")},
+    {.show = Show::kPractice, .closes = joined({kOtherModes, kCourse, {Show::kProof, Show::kCheck}})},
     // Story opens the lesson for editing.
-    {.show = Show::kStory, .closes = joined({kOtherModes, kLists, {Show::kLesson, Show::kTrial, Show::kProof, Show::kCheck}}), .missing = tr_later("Switch to Story first")},
+    {.show = Show::kStory, .closes = joined({kOtherModes, kCourse, {Show::kLesson, Show::kTrial, Show::kProof, Show::kCheck}}), .missing = tr_later("Switch to Story first")},
     {.show = Show::kProof, .closes = kGoWithTheRun, .missing = tr_later("Click Show me in Draw logs first")},
     {.show = Show::kTrial},
     {.show = Show::kCheck, .closes = kGoWithTheRun, .missing = tr_later("No check of your core is open")},
-    {.show = Show::kLesson, .closes = joined({kGoWithTheRun, kLists}), .covers = {Show::kStep}, .missing = tr_later("No lesson is open")},
-    {.show = Show::kPuzzle, .closes = joined({kGoWithTheRun, kLists}), .covers = {Show::kStep}, .missing = tr_later("No puzzle is open")},
+    {.show = Show::kLesson, .closes = kGoWithTheRun, .covers = {Show::kStep}, .missing = tr_later("No lesson is open")},
+    {.show = Show::kPuzzle, .closes = kGoWithTheRun, .covers = {Show::kStep}, .missing = tr_later("No puzzle is open")},
     {.show = Show::kAllTools},
-    {.show = Show::kComparison, .closes = kLists, .covers = kOtherModes, .missing = tr_later("No two branches are compared")},
-    {.show = Show::kLessonList, .closes = joined({kLists, {Show::kComparison}}), .covers = kOtherModes},
-    {.show = Show::kPuzzleList, .closes = joined({kLists, {Show::kComparison}}), .covers = kOtherModes},
-    {.show = Show::kDemo, .closes = joined({kLists, {Show::kComparison}}), .covers = {Show::kStep, Show::kStory}},
+    {.show = Show::kComparison, .closes = kCourse, .covers = kOtherModes, .missing = tr_later("No two branches are compared")},
+    {.show = Show::kCourse, .closes = {Show::kComparison}, .covers = kOtherModes},
+    {.show = Show::kDemo, .closes = joined({kCourse, {Show::kComparison}}), .covers = {Show::kStep, Show::kStory}},
     {.show = Show::kNotes, .closes = {Show::kDemo}, .covers = {Show::kStep, Show::kStory}},
-    {.show = Show::kLecture, .closes = kLists, .missing = tr_later("No lecture is open")},
+    {.show = Show::kLecture, .closes = kCourse, .missing = tr_later("No lecture is open")},
     // A mode that only waits must not come back while the game goes on.
-    {.show = Show::kGame, .closes = joined({kHideTheRun, kLists, {Show::kComparison}})},
+    {.show = Show::kGame, .closes = joined({kHideTheRun, kCourse, {Show::kComparison}})},
 }};
 // clang-format on
 
@@ -102,7 +102,7 @@ constexpr auto kRefusals = std::to_array<Refusal>({
     {.in = {Show::kPuzzle}, .shows = {Show::kGame}, .why = tr_later("Time stands still in a puzzle: choose what happens next")},
     {.in = {Show::kPuzzle}, .uses = {Use::kOptions, Use::kCaption}, .why = tr_later("A puzzle allows only its moves")},
     {.in = kForAClass, .shows = {Show::kStep, Show::kStory}, .uses = {Use::kLookInside}, .why = tr_later("Leave the class picture and the notes first")},
-    {.in = {Show::kDemo}, .shows = joined({kLists, {Show::kComparison}}), .why = tr_later("Leave the class picture first")},
+    {.in = {Show::kDemo}, .shows = joined({kCourse, {Show::kComparison}}), .why = tr_later("Leave the class picture first")},
     {.in = {Show::kComparison}, .shows = kOtherModes, .uses = {Use::kCommand}, .why = tr_later("two branches are compared: Esc first, then act")},
     {.in = {Show::kGame}, .shows = joined({kHideTheRun, {Show::kCheck}}), .why = tr_later("End the class's game first")},
     {.in = joined({kForAClass, kHideTheRun, {Show::kComparison}}), .uses = {Use::kQuestion, Use::kQuestionAfterLesson},

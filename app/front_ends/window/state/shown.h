@@ -24,9 +24,7 @@ enum class Show : std::uint8_t {
   kPuzzle,
   kAllTools,  // Watch stands in for the screen of the lesson or puzzle
   kComparison,
-  // The lists, which take a lesson's place.
-  kLessonList,
-  kPuzzleList,
+  kCourse,  // it fills the window
   // In front of a class.
   kDemo,
   kNotes,
@@ -83,7 +81,6 @@ class Shown {
   // True in the editor and in Practice.
   bool sets_up() const { return in_sight_.has_any({Show::kSetUp, Show::kPractice}); }
   bool hides_run() const { return sets_up() || has(Show::kStory); }
-  bool has_list() const { return in_sight_.has_any({Show::kLessonList, Show::kPuzzleList}); }
 
   // Each returns a sentence for the user, or an empty string if nothing is in the way.
   std::string why_not(Show wanted) const;

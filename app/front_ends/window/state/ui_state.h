@@ -16,6 +16,7 @@
 #include "app/front_ends/window/state/kept_folder.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/pages.h"
+#include "app/front_ends/window/state/settings.h"
 #include "app/front_ends/window/state/shown.h"
 #include "app/front_ends/window/state/signals.h"
 #include "app/front_ends/window/state/type_map.h"
@@ -111,6 +112,7 @@ enum class StageView : std::uint8_t { kRing, kSequence, kBoth, kHistory };
 struct LookAt {
   std::string sentence;
   std::string lesson;  // its title; empty for a link
+  std::string path{};  // of that lesson
 };
 
 // What the Save dialog is about to write.
@@ -204,9 +206,10 @@ struct UiState {
   std::vector<std::string> recent;         // see recent.h; the newest is first
   std::vector<std::string> lectures;       // the user's own playlists; the newest is first
   std::vector<std::string> lecture_stops;  // where each lecture has stopped
-  std::string last_core;                   // the command of the own core that was started last
-  std::string folder;                      // where a file was last opened or written; empty if none
-  std::string page_address;                // what stands before the '#' in a link; empty if not set
+  LearnerPlace learner;
+  std::string last_core;     // the command of the own core that was started last
+  std::string folder;        // where a file was last opened or written; empty if none
+  std::string page_address;  // what stands before the '#' in a link; empty if not set
 
   // --- What is in sight
   Shown shown;

@@ -29,14 +29,6 @@ void add_prose(std::vector<lesson::Text>& text, std::span<const lesson::Block> b
   }
 }
 
-// True for a paragraph such as "**Sources:** …", which begins with a bold word and a colon.
-bool is_for_readers(const lesson::Text& text) {
-  if (text.size() < 2 || !text.front().strong) return false;
-  const std::string &label = text[0].text, &rest = text[1].text;
-  return label.ends_with(':') || label.ends_with("：") || rest.starts_with(':') ||
-         rest.starts_with("：");
-}
-
 // Returns the plain text. The scene keeps the styled one for Scene::with_styles().
 std::string keep_styles(Scene& scene, const lesson::Text& text) {
   if (lesson::has_styles(text)) scene.styled.push_back(text);
@@ -55,15 +47,17 @@ std::size_t line_of_turn(const lesson::Part& part) {
 
 class Outliner {
  public:
-  explicit Outliner(const Played& played) : played_(played) {}
+  Outliner(const Played& played, Presses presses) : played_(played), presses_(presses) {}
 
   Outline outline() && {
     const lesson::Lesson& lesson = played_.lesson;
     for (step_ = 0; step_ < lesson.steps.size(); ++step_) {
-      if (step().wall.empty()) {
-        add_step();
-      } else {
+      if (!step().wall.empty()) {
         add_walls();
+      } else if (presses_ == Presses::kBeats && step().beats.size() > 1) {
+        add_beats();
+      } else {
+        add_step();
       }
     }
     std::move(answers_.begin(), answers_.end(), std::back_inserter(scenes_));
@@ -153,7 +147,7 @@ class Outliner {
       prose_end = part + 1;
     }
     if (part == parts.size() && step_ + 1 == played_.lesson.steps.size())
-      std::erase_if(scene.text, is_for_readers);
+      std::erase_if(scene.text, lesson::is_for_readers);
     // Prose that only sets a task is shown with the task's result.
     if (prose_end == 0 || (has_task && !has_played)) prose_end = part;
     // A question is about the present, so it keeps the picture from before a look back.
@@ -162,6 +156,34 @@ class Outliner {
     for (Scene& answer : answers_) answer.focus = focus_;
     add_scene(std::move(scene), prose_end);
     for (; part < parts.size(); ++part) add_part(part);
+  }
+
+  // A beat is shown after its movement, or before its question. One that changes nothing in the
+  // picture joins the press before it.
+  void add_beats() {
+    const std::vector<lesson::Part>& parts = step().parts;
+    focus_ = {};
+    for (std::size_t beat = 0, part = 0; beat < step().beats.size(); ++beat) {
+      const std::size_t end =
+          beat + 1 < step().beats.size() ? step().beats[beat + 1] : parts.size();
+      Scene scene{.step = step_, .title = step().title};
+      for (; part < end && !std::holds_alternative<lesson::Predict>(parts[part]); ++part) {
+        if (const auto* focus = std::get_if<lesson::Focus>(&parts[part])) focus_ = *focus;
+        if (const auto* prose = std::get_if<lesson::Prose>(&parts[part]))
+          add_prose(scene.text, prose->blocks);
+      }
+      std::erase_if(scene.text, lesson::is_for_readers);
+      scene.focus = focus_;
+      for (Scene& answer : answers_) answer.focus = focus_;
+      if (beat > 0 && scenes_.back().kind == SceneKind::kStep &&
+          scenes_.back().at == played_.parts[step_][part] &&
+          scenes_.back().focus.line == focus_.line) {
+        scenes_.back().text.insert(scenes_.back().text.end(), scene.text.begin(), scene.text.end());
+      } else {
+        add_scene(std::move(scene), part);
+      }
+      for (; part < end; ++part) add_part(part);
+    }
   }
 
   // Each heading begins a press, at the moment where it stands. Text before all headings goes with
@@ -268,6 +290,7 @@ class Outliner {
   }
 
   const Played& played_;
+  const Presses presses_;
   std::size_t step_ = 0;
   lesson::Focus focus_;
   std::vector<Scene> scenes_;
@@ -342,12 +365,15 @@ lesson::Text Scene::with_styles(const std::string& plain) const {
   return {{.text = plain}};
 }
 
-Outline outline_for_editing(const Played& played) { return Outliner(played).outline(); }
+Outline outline_for_editing(const Played& played) {
+  return Outliner(played, Presses::kSteps).outline();
+}
 
 namespace {
 
-Outline outline_without_trims(const Played& played, std::optional<std::size_t> named) {
-  Outline outline = outline_for_editing(played);
+Outline outline_without_trims(const Played& played, std::optional<std::size_t> named,
+                              Presses presses) {
+  Outline outline = Outliner(played, presses).outline();
   if (played.trimmed.empty()) return outline;
   pin_close_ups(outline.scenes, {});
   drop_trimmed_scenes(played, outline.scenes, named);
@@ -356,14 +382,16 @@ Outline outline_without_trims(const Played& played, std::optional<std::size_t> n
 
 }  // namespace
 
-Outline outline_of(const Played& played) { return outline_without_trims(played, std::nullopt); }
+Outline outline_of(const Played& played) {
+  return outline_without_trims(played, std::nullopt, Presses::kSteps);
+}
 
 Outline outline_for_class(const Played& played, std::size_t first_step,
                           const std::vector<std::size_t>& omitted,
-                          const std::vector<std::size_t>& unasked) {
+                          const std::vector<std::size_t>& unasked, Presses presses) {
   while (lists_step(omitted, first_step)) ++first_step;
-  Outline outline =
-      outline_without_trims(played, first_step == 0 ? std::nullopt : std::optional(first_step));
+  Outline outline = outline_without_trims(
+      played, first_step == 0 ? std::nullopt : std::optional(first_step), presses);
   pin_close_ups(outline.scenes, unasked);
   uncover_unasked(outline.scenes, unasked);
   for (std::size_t i = 1; i < outline.scenes.size(); ++i) {

@@ -67,12 +67,16 @@ Outline outline_of(const Played& played);
 // The same with the scenes of trimmed steps, which an editor still shows.
 Outline outline_for_editing(const Played& played);
 
+// An exported page has a whole step. A projector shows a step without `raft wall` beat by beat.
+enum class Presses : std::uint8_t { kSteps, kBeats };
+
 // The part of it that a playlist shows. `first_step` counts from 0, and the other steps from 1.
 // The time of the `omitted` steps is trimmed. Each question of an `unasked` step becomes one scene
 // with its result and reason.
 Outline outline_for_class(const Played& played, std::size_t first_step = 0,
                           const std::vector<std::size_t>& omitted = {},
-                          const std::vector<std::size_t>& unasked = {});
+                          const std::vector<std::size_t>& unasked = {},
+                          Presses pace = Presses::kSteps);
 
 // Keeps only the scenes of these steps, which count from 1. The time before them is trimmed.
 // Errors: kInvalidArgument if they have no scene.

@@ -83,7 +83,8 @@ Status add_step_trims(Played& played, const sim::Position& start, const DraftSte
 }  // namespace
 
 Source bare_lesson(const std::string& scenario) {
-  return Source("---\ntitle: T\ngoal: G\nminutes: 1\nneeds: []\n---\n" + as_one_step(scenario));
+  return Source("---\ntitle: T\ngoal: G\nminutes: 1\nneeds: []\nbeats: yes\n---\n" +
+                as_one_step(scenario));
 }
 
 Result<std::string> markdown_of(const Draft& draft, const Source& bare, Played& played) {

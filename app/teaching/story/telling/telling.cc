@@ -183,10 +183,10 @@ Result<Told> tell(Played& played, const Span& whole, std::optional<std::uint64_t
     const bool is_commanded = played.session.command_at(news.told.event) != nullptr;
     tell_news(news, played.session.view(), is_commanded, told);
   }
-  // Without a headline, the last fault or repair is the present. It may have undone earlier ones.
+  // Without a headline, the last restart is the present. It has undone an earlier crash.
   std::uint64_t present = told.event;
   for (const Decided& deed : deeds) {
-    if (told.event == 0 && !command_of<sim::Request>(deed)) present = deed.id.event;
+    if (told.event == 0 && command_of<sim::Restart>(deed)) present = deed.id.event;
   }
   Phrase before, after;
   for (const Decided& deed : deeds) {

@@ -59,7 +59,7 @@ void find_bookmark_and_caption(Run& run, const scene::Told& told, DemoState& dem
 bool ignores_tab(const UiState& state, const Gui& gui) {
   const ImGuiIO& io = ImGui::GetIO();
   const bool in_form = io.WantTextInput || state.dialog.open != Dialog::kNone || gui.menu_open ||
-                       state.welcome_open || state.shown.has_list();
+                       state.welcome_open || state.shown.has(Show::kCourse);
   return state.presenter.remote && class_has_picture(state) && !in_form && !io.KeyShift &&
          gui.focus.empty();
 }
@@ -117,9 +117,9 @@ class LecturesFeature final : public Feature {
       find_bookmark_and_caption(app_.playback().run(), state_.told, demo_);
     wishes.console = demo_.console > 0;
     // The lecturer's screen gets the whole window, unless something else has opened in it.
-    wishes.notes = state_.shown.has(Show::kNotes) && !wishes.demo && !wishes.lesson &&
-                   !wishes.guide && !wishes.lesson_bar && !wishes.compare &&
-                   !state_.shown.hides_run() && !wishes.banner;
+    wishes.notes = state_.shown.has(Show::kNotes) && !wishes.demo &&
+                   !state_.shown.has(Show::kCourse) && !wishes.guide && !wishes.lesson_bar &&
+                   !wishes.compare && !state_.shown.hides_run() && !wishes.banner;
     wishes.parts = !wishes.notes && shows_demo_parts();
     if (editor_.waits()) wishes.foot = kWayBackHeight;
   }
@@ -177,7 +177,7 @@ class LecturesFeature final : public Feature {
       effect = {.act = toggle_detours};
     } else if (action == action::kLessons && state_.shown.has(Show::kDemo) &&
                lecture_.now() == nullptr) {
-      // The list of lessons has no place beside the class picture.
+      // The course has no place beside the class picture.
       effect = {.act = offer_lectures};
     } else if (action == action::kExport && lecture_.playlist() != nullptr) {
       effect.act = [](Common& app) {

@@ -99,7 +99,7 @@ bool offers_detours(Common& app) {
   const UiState& state = app.state();
   const Shown& shown = state.shown;
   return (shown.has(Show::kNotes) || shown.has(Show::kDemo)) && !state.welcome_open &&
-         !shown.hides_run() && !shown.has_list() && !shown.has(Show::kComparison) &&
+         !shown.hides_run() && !shown.has(Show::kCourse) && !shown.has(Show::kComparison) &&
          !shown.has(Show::kProof) && app.part<Lecture>().now() != nullptr;
 }
 

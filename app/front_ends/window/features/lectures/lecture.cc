@@ -117,17 +117,6 @@ presenting::Lecture::Upcoming Lecture::upcoming(bool covered) {
   return own.sight == nullptr && waiting() != nullptr ? plan_->upcoming(true) : own;
 }
 
-const lesson::WordSearch& Lecture::lessons() {
-  if (std::exchange(lessons_language_, state_.language) == state_.language) return lessons_;
-  std::vector<lesson::WordSearch::Entry> entries;
-  for (const LessonEntry& listed : lesson_entries(state_.language)) {
-    if (listed.lecture) continue;
-    if (auto entry = lesson::WordSearch::read(listed.path)) entries.push_back(*std::move(entry));
-  }
-  lessons_ = lesson::WordSearch(std::move(entries));
-  return lessons_;
-}
-
 Status Lecture::plan_lesson() {
   const std::size_t press = lesson_->place().press;
   RAFT_TRY(keep_run(borrowed_.path));

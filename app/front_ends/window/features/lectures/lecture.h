@@ -8,7 +8,6 @@
 
 #include "app/front_ends/window/features/lectures/stopped_at.h"
 #include "app/presenting/lecture.h"
-#include "app/teaching/lesson/word_search.h"
 
 namespace ui {
 
@@ -58,8 +57,7 @@ class Lecture final : private presenting::Venue {
   void arrive();
 
   // --- A detour shows a lesson, while the playlist keeps its place and its clock. An error becomes
-  // the notice. The lessons that come with the program, in the window's language.
-  const lesson::WordSearch& lessons();
+  // the notice.
   // `step` counts from 0. A presented lesson first becomes a playlist of one scene, to return to.
   void take_detour(const std::string& path, std::size_t step);
   void end_detour();
@@ -103,8 +101,6 @@ class Lecture final : private presenting::Venue {
   std::optional<presenting::Lecture> plan_, detour_, lesson_;
   std::optional<StoppedAt> offered_stop_, noted_stop_;
   std::string file_in_stops_;
-  std::optional<words::Language> lessons_language_;
-  lesson::WordSearch lessons_;
   // The lesson of `lesson_`, or the one that could not become a lecture.
   struct Borrowed {
     std::uint64_t run = 0;

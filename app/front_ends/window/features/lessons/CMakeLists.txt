@@ -13,10 +13,8 @@ target_sources(ui PRIVATE
   panels/guide_picture.cc
   panels/hand_in_dialog.cc
   panels/lesson.cc
-  panels/lesson_list.cc
   panels/lesson_slider.cc
   panels/prediction.cc
   panels/puzzle.cc
-  panels/puzzle_list.cc
   panels/screen.cc
   panels/task_card.cc)

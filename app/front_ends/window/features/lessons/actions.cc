@@ -20,11 +20,36 @@ void copy_moves(Common& app) {
 }
 
 void go_on_with_lesson(Common& app) {
+  if (app.part<Learning>().go_on_in_open_lesson()) return;
   app.files().leave([&app] { return app.part<Learning>().go_on(); });
 }
 
 void ask_again(Common& app) {
   app.files().leave([&app] { return app.part<Learning>().ask_again(); });
+}
+
+// An author who has tried a story goes back to it, and a lecturer stays before the class.
+void close_lesson(Common& app) {
+  const bool is_learner = !app.part<Guide>().lesson()->is_on_trial() && !has_audience(app.state());
+  app.part<Guide>().close();
+  if (is_learner) app.part<Guide>().open_course();
+}
+
+void close_puzzle(Common& app) {
+  app.part<Puzzling>().close();
+  if (!has_audience(app.state())) app.part<Guide>().open_course();
+}
+
+// After Look inside, the lesson is closed, and its last step opens again.
+void return_to_lesson(Common& app) {
+  if (app.part<Guide>().lesson() != nullptr) return app.part<Guide>().return_to_lesson();
+  app.files().leave([&app, path = app.state().look_at.path] {
+    return app.part<Learning>().open_at(path, SIZE_MAX);
+  });
+}
+
+std::string why_no_way_back(Common& app) {
+  return app.state().look_at.path.empty() ? app.state().shown.why_missing(Show::kLesson) : "";
 }
 
 void ask_what_to_hand_in(Common& app) {
@@ -38,7 +63,7 @@ std::string why_not_guided(Common& app) {
 }
 
 std::string why_nothing_begun(Common& app) {
-  return app.part<Learning>().begun() ? "" : tr("There is no unfinished lesson");
+  return app.part<Learning>().can_go_on() ? "" : tr("There is no unfinished lesson");
 }
 
 std::string why_nothing_to_ask(Common& app) {
@@ -56,8 +81,8 @@ std::string why_nothing_learnt(Common& app) {
 // Each row has two lines: first the key and the texts, then the effect and `why_off`.
 // clang-format off
 constexpr auto kLessonsActions = std::to_array<ActionInfo>({
-    {action::kLessons, Menu::kLesson, 1440, "Lessons…", "F2", key::kF2, false, "The lessons that come with the program", "",
-     OnWindow{.act = [](Common& app) { app.part<Guide>().toggle_list(); }, .opens = Show::kLessonList}},
+    {action::kLessons, Menu::kLesson, 1440, "Course", "F2", key::kF2, false, "All lessons and puzzles, and how far you are", "",
+     OnWindow{.act = [](Common& app) { app.part<Guide>().toggle_course(); }, .opens = Show::kCourse}},
     {action::kLessonGoOn, Menu::kLesson, 1460, "Go on where you were", "", 0, false, "Open the lesson that you have begun, at its step", "",
      OnWindow{.act = go_on_with_lesson, .why_off = why_nothing_begun, .keeps_welcome = true}},
     {action::kAskAgain, Menu::kLesson, 1470, "Ask again", "", 0, false, "Questions that you have answered wrong, after some days", "Each comes back after 1 day, then after 3, 7 and 21.",
@@ -75,19 +100,19 @@ constexpr auto kLessonsActions = std::to_array<ActionInfo>({
     {action::kLessonHint, Menu::kThisLesson, 1520, "Hint", "", 0, false, "Show the hint of this step, or hide it", "",
      OnWindow{.act = [](Common& app) { app.part<Guide>().toggle_hint(); }, .within = Show::kLesson}},
     {action::kLessonReturn, Menu::kThisLesson, 1530, "Back to the lesson", "", 0, false, "Go to the lesson's current step", "What you did is kept as a branch.",
-     OnWindow{.act = [](Common& app) { app.part<Guide>().return_to_lesson(); }, .within = Show::kLesson}},
+     OnWindow{.act = return_to_lesson, .why_off = why_no_way_back}},
+    {action::kLessonAgain, Menu::kThisLesson, 1535, "Play again", "", 0, false, "Repeat the movement that belongs to this text", "",
+     OnWindow{.act = [](Common& app) { app.part<Guide>().play_again(); }, .within = Show::kLesson}},
     {action::kLessonMoveBack, Menu::kThisLesson, 1540, "One move back", "", 0, false, "Take the last move back", "What you did is kept as a branch.",
      OnWindow{.act = [](Common& app) { app.part<Guide>().step_back(); }, .within = Show::kLesson}},
     {action::kLessonInside, Menu::kThisLesson, 1550, "Look inside with Step", "", 0, false, "Open the event that the lesson was about", "This closes the lesson, and opens its own run.",
      OnWindow{.act = [](Common& app) { app.part<Guide>().look_inside(); }, .why_off = [](Common& app) { return app.part<Guide>().why_not_inside(); }}},
-    {action::kLessonClose, Menu::kThisLesson, 1560, "Close the lesson", "", 0, false, "Close the lesson; the run stays", "",
-     OnWindow{.act = [](Common& app) { app.part<Guide>().close(); }, .within = Show::kLesson}, kAfterLine},
+    {action::kLessonClose, Menu::kThisLesson, 1560, "Close the lesson", "", 0, false, "Close the lesson, and go to the course", "",
+     OnWindow{.act = close_lesson, .within = Show::kLesson}, kAfterLine},
     {action::kHandIn, Menu::kLesson, 1580, "Hand in…", "", 0, false, "Write your answers to a file for your lecturer", "Nothing is sent anywhere.",
      OnWindow{.act = ask_what_to_hand_in, .why_off = why_nothing_learnt}, kAfterLine},
-    {action::kPuzzles, Menu::kLesson, 1670, "Puzzles…", "F7", key::kF7, false, "Small clusters in which you are the fault", "",
-     OnWindow{.act = [](Common& app) { app.part<Puzzling>().toggle_list(); }, .opens = Show::kPuzzleList}, kAfterLine},
     {action::kThisPuzzle, Menu::kLesson, 1680, "This puzzle", "", 0, false, "Go back in the open puzzle, or get a hint", "",
-     OnWindow{.within = Show::kPuzzle, .submenu = Menu::kThisPuzzle}},
+     OnWindow{.within = Show::kPuzzle, .submenu = Menu::kThisPuzzle}, kAfterLine},
     {action::kPuzzleNext, Menu::kThisPuzzle, 1690, "Next puzzle", "", 0, false, "Open the puzzle that follows", "",
      OnWindow{.act = [](Common& app) { app.part<Puzzling>().next(); }, .within = Show::kPuzzle}},
     {action::kPuzzleBack, Menu::kThisPuzzle, 1700, "One move back", "", 0, false, "Take the last move back", "",
@@ -98,8 +123,8 @@ constexpr auto kLessonsActions = std::to_array<ActionInfo>({
      OnWindow{.act = [](Common& app) { app.part<Puzzling>().hint(); }, .within = Show::kPuzzle}},
     {action::kPuzzleCopy, Menu::kThisPuzzle, 1730, "Copy the moves", "", 0, false, "Copy the moves so far as text", "Paste them into this puzzle's console to repeat them.",
      OnWindow{.act = copy_moves, .within = Show::kPuzzle}},
-    {action::kPuzzleClose, Menu::kThisPuzzle, 1740, "Close the puzzle", "", 0, false, "Close the puzzle; the run stays", "",
-     OnWindow{.act = [](Common& app) { app.part<Puzzling>().close(); }, .within = Show::kPuzzle}},
+    {action::kPuzzleClose, Menu::kThisPuzzle, 1740, "Close the puzzle", "", 0, false, "Close the puzzle, and go to the course", "",
+     OnWindow{.act = close_puzzle, .within = Show::kPuzzle}},
 });
 // clang-format on
 

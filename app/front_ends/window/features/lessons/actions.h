@@ -8,21 +8,18 @@
 namespace ui {
 
 namespace action {
-inline constexpr Action kLessons{"lesson.list"};
-inline constexpr Action kLessonGoOn{"lesson.go_on"};
 inline constexpr Action kAskAgain{"lesson.ask_again"};
 inline constexpr Action kThisLesson{"lesson.this"};
 inline constexpr Action kLessonNext{"lesson.menu_next"};
 inline constexpr Action kLessonFollowing{"lesson.menu_following"};
 inline constexpr Action kLessonBack{"lesson.menu_back"};
 inline constexpr Action kLessonHint{"lesson.menu_hint"};
-inline constexpr Action kLessonReturn{"lesson.menu_return"};
+inline constexpr Action kLessonAgain{"lesson.menu_again"};
 inline constexpr Action kLessonMoveBack{"lesson.menu_move_back"};
 inline constexpr Action kAllTools{"lesson.all_tools"};
 inline constexpr Action kLessonInside{"lesson.menu_inside"};
 inline constexpr Action kLessonClose{"lesson.menu_close"};
 inline constexpr Action kHandIn{"lesson.hand_in"};
-inline constexpr Action kPuzzles{"puzzle.list"};
 inline constexpr Action kThisPuzzle{"puzzle.this"};
 inline constexpr Action kPuzzleNext{"puzzle.menu_next"};
 inline constexpr Action kPuzzleBack{"puzzle.menu_back"};

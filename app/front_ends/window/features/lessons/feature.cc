@@ -38,19 +38,19 @@ class LessonsFeature final : public Feature {
     learning_.follow();
   }
 
-  bool moving() override { return shows_screen_ && guide_.picture().moving(); }
+  bool moving() override {
+    return shows_screen_ && !state_.shown.has(Show::kCourse) && guide_.picture().moving();
+  }
   bool watches_files() override { return guide_.lesson() != nullptr; }
   bool look_at_files() override { return guide_.reload(); }
 
   void wish(const explain::ChecksView& /*checks*/, LayoutWishes& wishes) override {
-    const bool list = state_.shown.has_list(), puzzle = puzzling_.puzzle() != nullptr;
+    const bool puzzle = puzzling_.puzzle() != nullptr;
     const LessonRun* lesson = lesson_of_learner(app_.playback());
-    const bool is_guided = (lesson != nullptr || puzzle) && !list && !state_.shown.hides_run();
-    wishes.lesson = list;
+    const bool is_guided = (lesson != nullptr || puzzle) && !state_.shown.hides_run();
     wishes.lesson_bar = is_guided && (state_.shown.has(Show::kAllTools) || wishes.compare);
     wishes.guide = shows_screen_ = is_guided && !wishes.lesson_bar;
     wishes.asks_again = learning_.round() != nullptr && wishes.guide;
-    if (list && app_.look().units_wide() < kLessonBesideFrom) wishes.pane = false;
     if (puzzle) wishes.quick = false;
     if (!wishes.guide) return;
     wishes.pane = lesson != nullptr && lesson->focused_page().has_value();
@@ -63,8 +63,6 @@ class LessonsFeature final : public Feature {
     if (place == Place::kStrips && c.layout.asked_again.h > 0)
       draw_asked_again(c, c.layout.asked_again);
     if (place == Place::kStrips && c.layout.has_lesson_bar) draw_lesson_bar(c);
-    if (place == Place::kLesson && c.compare == nullptr && c.layout.has_lesson)
-      state_.shown.has(Show::kLessonList) ? draw_lesson_list(c) : draw_puzzle_list(c);
     if (place != Place::kClassScreen || !c.layout.guide) return false;
     draw_guide_screen(c);
     return true;
@@ -79,9 +77,7 @@ class LessonsFeature final : public Feature {
       guide_.picture().open({});
       return true;
     }
-    if (depth != Depth::kView || !state_.shown.has_list()) return false;
-    app_.perform(state_.shown.has(Show::kLessonList) ? action::kLessons : action::kPuzzles);
-    return true;
+    return false;
   }
 
   // A move of a puzzle consists of several commands.

@@ -18,6 +18,7 @@
 #include "app/teaching/lesson/close_up_focus.h"
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/library.h"
+#include "app/teaching/puzzle/library.h"
 
 namespace ui {
 
@@ -33,15 +34,16 @@ bool waits_for_predicate(const lesson::Walkthrough& walk) {
          !lesson::deed_of(*walk.shown_step().goal());
 }
 
-// True if the step has nothing more to say once its task is done.
+// True if the beat has nothing more to say once its task is done.
 bool ends_with_task(const lesson::Walkthrough& walk) {
   const std::vector<lesson::Part>& parts = walk.shown_step().parts;
   const auto is_prose = [](const lesson::Part& part) {
     return std::holds_alternative<lesson::Prose>(part);
   };
-  return lesson::parts_of<lesson::Predict>(walk.shown_step()).empty() &&
-         std::none_of(parts.begin() + static_cast<std::ptrdiff_t>(walk.done_parts()), parts.end(),
-                      is_prose);
+  return (walk.sentence() != nullptr ||
+          lesson::parts_of<lesson::Predict>(walk.shown_step()).empty()) &&
+         std::none_of(parts.begin() + static_cast<std::ptrdiff_t>(walk.done_parts()),
+                      parts.begin() + static_cast<std::ptrdiff_t>(walk.shown_beat().end), is_prose);
 }
 
 }  // namespace
@@ -105,13 +107,32 @@ void Guide::toggle_tools() {
   return_to_lesson();
 }
 
-void Guide::toggle_list() {
-  state_.welcome_open = false;
-  if (state_.shown.has(Show::kLessonList)) return state_.shown.close(Show::kLessonList);
-  if (!may_show(state_, Show::kLessonList)) return;
-  state_.shown.open(Show::kLessonList);
+void Guide::open_course() {
+  if (!may_show(state_, Show::kCourse)) return;
+  playback_.finish_moving();
+  put_run_away(state_);
+  state_.shown.open(Show::kCourse);
+  state_.notice.clear();
   find_lessons();
-  state_.faults_open = false;  // the list appears where the faults pane is
+}
+
+void Guide::toggle_course() {
+  state_.shown.has(Show::kCourse) ? state_.shown.close(Show::kCourse) : open_course();
+}
+
+const std::vector<lesson::Chapter>& Guide::course() {
+  if (!course_) course_ = lesson::read_course(lesson::lessons_folder(), puzzle::puzzles_folder());
+  return *course_;
+}
+
+const lesson::WordSearch& Guide::search() {
+  if (search_) return *search_;
+  std::vector<lesson::WordSearch::Entry> entries;
+  for (const LessonEntry& listed : lesson_entries(state_.language)) {
+    if (listed.lecture) continue;
+    if (auto entry = lesson::WordSearch::read(listed.path)) entries.push_back(*std::move(entry));
+  }
+  return search_.emplace(std::move(entries));
 }
 
 void Guide::find_lessons() {
@@ -121,6 +142,8 @@ void Guide::find_lessons() {
 
 void Guide::speak() {
   if (!lessons_.empty()) find_lessons();
+  course_.reset();
+  search_.reset();
   // A lesson that was opened at startup keeps the language of its file.
   if (lesson() == nullptr || !look_.ready()) return;
   if (lesson()->speak(state_.language)) {
@@ -144,7 +167,7 @@ LessonRun::Movement Guide::state_before_movement() {
 
 void Guide::show_result(const sim::Position& from, const Status& played,
                         LessonRun::Movement before) {
-  if (lesson()->walk().step() != lesson()->shown_step) before = {};
+  if (lesson()->walk().beat() != lesson()->shown_beat) before = {};
   after(played);
   if (played && moves_ && !state_.reduced_motion) show_movement(from, before);
 }
@@ -173,6 +196,7 @@ void Guide::show_movement(const sim::Position& from, LessonRun::Movement movemen
   } else {
     // Show the text during the animation, but hold back the task until the learner can do it.
     movement.parts = walk.shown_parts() - (walk.waits() == lesson::Waits::kNothing ? 0 : 1);
+    pace.wait_first(presenting::seconds_before_movement(walk.sentence()));
   }
   lesson()->movement = movement;
   playback_.arrive();
@@ -200,14 +224,14 @@ void Guide::after(const Status& done) {
   step_clean_ = clean_;
   playback_.arrive();
   const lesson::Walkthrough& walk = run.walk();
-  if (run.shown_step != walk.step()) {
+  if (run.shown_beat != walk.beat()) {
     run.to_top = true;
     run.hint_shown = false;
   } else if (walk.shown_parts() > run.shown_parts || run.shown_asked != walk.asked() || !done) {
     run.to_end = kComesToRest;
     run.new_from = run.shown_parts > 0 ? run.shown_parts - 1 : 0;
   }
-  run.shown_step = walk.step();
+  run.shown_beat = walk.beat();
   run.shown_parts = walk.shown_parts();
   run.shown_asked = walk.asked();
   run.away = lesson::moment_of(session_) != walk.here();
@@ -276,6 +300,7 @@ void Guide::follow_task() {
   // The learner's commands were the answer to the task, so they do not count as unsaved changes.
   const bool has_just_reached = !before.goal && lesson()->has_reached_goal();
   if (has_just_reached) clean_ = step_clean_;
+  if (has_just_reached) picture_.note_own_votes(session_.view());
   if (has_just_reached || !followed || lesson::moment_of(session_) != from)
     show_result(from.at, followed, before);
 }
@@ -324,7 +349,7 @@ Status Guide::read_again() {
   LessonRun& run = *lesson();
   run.to_top = false;
   run.is_edited = true;
-  run.shown_step = before->walk().step();
+  run.shown_beat = before->walk().beat();
   state_.pane_open = pane;
   if (has_tools) state_.shown.open(Show::kAllTools);
   after(run.walk().resume(session_, before->walk()));
@@ -368,9 +393,8 @@ void Guide::next() {
     after(walk.show(session_));
     if (says_more || walk.waits() != lesson::Waits::kNothing) return;
   }
-  // Do not animate a step that the learner has already seen.
-  if (walk.waits() == lesson::Waits::kNothing && walk.step() < walk.reached_step())
-    return go_to_step(walk.step() + 1);
+  if (walk.waits() == lesson::Waits::kNothing && walk.beat() < walk.reached_beat())
+    return go_to_beat(walk.beat() + 1);
   if (!walk.finished())
     return go_on(walk.here().at, [this](auto& way) { return way.go_on(session_); });
   if (has_own_way) return;
@@ -383,8 +407,25 @@ void Guide::next() {
 void Guide::back() {
   if (lesson() == nullptr || comes_back()) return;
   lesson::Walkthrough& walk = lesson()->walk();
-  if (walk.step() > 0) return go_to_step(walk.step() - 1);
+  if (walk.beat() > 0) return go_to_beat(walk.beat() - 1);
   state_.notice = tr("This is the first step");
+}
+
+// A whole step that the learner has seen is not animated again.
+void Guide::go_to_beat(std::size_t beat) {
+  picture_.arrive();
+  after(lesson()->walk().go_to_beat(session_, beat));
+  if (lesson()->walk().sentence() != nullptr) play_again();
+}
+
+void Guide::play_again() {
+  if (lesson() == nullptr || comes_back()) return;
+  lesson::Walkthrough& walk = lesson()->walk();
+  const bool is_first = walk.beat() == 0 && lesson()->sections() != nullptr;
+  const sim::Position from =
+      is_first ? lesson()->sections()->sections.front().from : walk.beat_begins_at();
+  picture_.play_again();
+  show_result(from, walk.come_back(session_), {});
 }
 
 void Guide::next_lesson() {
@@ -445,12 +486,12 @@ std::string Guide::why_not_inside() {
 
 void Guide::look_inside() {
   if (!why_not_inside().empty()) return;
-  files_.leave([this, read = lesson()->walk().lesson()]() -> Status {
+  files_.leave([this, read = lesson()->walk().lesson(), path = lesson()->path()]() -> Status {
     RAFT_TRY_ASSIGN(presenting::Inside inside, presenting::look_inside(read));
     files_.begin(std::move(inside.session));
     stop_.clear();
     state_.file.clear();
-    state_.look_at = {lesson::plain(read.way_in->text), read.title};
+    state_.look_at = {lesson::plain(read.way_in->text), read.title, path};
     state_.shown.open(Show::kStep);
     state_.own<StepState>().stops = inside.stops;
     state_.own<StepState>().chose_stops = false;
@@ -465,6 +506,7 @@ void Guide::answer(std::size_t choice) {
   if (lesson() == nullptr) return;
   lesson::Walkthrough& walk = lesson()->walk();
   if (lesson()->movement) return next();
+  if (lesson()->allows_another_try(choice)) return walk.try_wrong(choice);
   if (walk.asked() != nullptr)
     return go_on(walk.here().at,
                  [this, choice](auto& way) { return way.answer(session_, choice); });

@@ -4,12 +4,15 @@
 
 #include <chrono>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/presenting/for_student/student_picture.h"
+#include "app/teaching/lesson/contents.h"
 #include "app/teaching/lesson/walkthrough.h"
+#include "app/teaching/lesson/word_search.h"
 
 namespace ui {
 
@@ -32,7 +35,11 @@ class Guide {
   // The bundled lessons. The list is empty until find_lessons() is called.
   const std::vector<LessonEntry>& lessons() const { return lessons_; }
   void find_lessons();
-  void toggle_list();
+  // These two are read when they are first needed, in the selected language.
+  const std::vector<lesson::Chapter>& course();
+  const lesson::WordSearch& search();
+  void open_course();
+  void toggle_course();
   // The picture of the lesson screen, which a puzzle has too.
   presenting::StudentPicture& picture() { return picture_; }
   // Goes from the lesson screen to Watch, or back.
@@ -49,7 +56,7 @@ class Guide {
   // Reloads the lesson if its file has changed, and stays at the same step. Returns true if the
   // file had changed.
   bool reload();
-  // Switches the lesson and the list to the selected language.
+  // Switches the lesson and the course to the selected language.
   void speak();
 
   // Advances to `step`, or as far as possible, without animation. Skips the questions on the way.
@@ -62,6 +69,7 @@ class Guide {
   // jumps to its end.
   void next();
   void back();
+  void play_again();
   void next_lesson();
   void return_to_lesson();
   void press(std::size_t move);
@@ -78,6 +86,7 @@ class Guide {
  private:
   void begin(std::unique_ptr<LessonRun> run);
   bool comes_back();
+  void go_to_beat(std::size_t beat);
   void expect(const std::string& path);
   // go_on() calls `step` to run the lesson's commands, and then replays the run from position
   // `from` as an animation.
@@ -99,6 +108,8 @@ class Guide {
   Files& files_;
   Look& look_;
   std::vector<LessonEntry> lessons_;
+  std::optional<std::vector<lesson::Chapter>> course_;
+  std::optional<lesson::WordSearch> search_;
   std::chrono::steady_clock::time_point polled_;
   presenting::StudentPicture picture_;
   std::string stop_;  // text of the goal's breakpoint; empty if there is none

@@ -48,25 +48,48 @@ void Learning::follow() {
     answers_.clear();
     look_at_puzzle();
   }
+  note_place();
   if (round_ && (run == nullptr || lesson::name_of(run->path()) != round_->question().lesson))
     round_.reset();
   if (std::string problem = memory_.take_problem(); !problem.empty())
     state_.notice = std::move(problem);
 }
 
+void Learning::note_place() {
+  const LessonRun* run = guide_.lesson();
+  const bool learns =
+      run != nullptr && !run->is_on_trial() && !has_audience(state_) && looked_up_.empty();
+  const bool is_home = state_.shown.has(Show::kCourse) || puzzling_.puzzle() != nullptr;
+  state_.learner.screen = is_home ? "course" : learns ? "lesson" : "";
+  if (!learns) return;
+  if (run->path() != std::exchange(noted_path_, run->path()))
+    state_.learner.lesson = os::resolved(run->path());
+  state_.learner.beat = static_cast<int>(run->walk().beat());
+}
+
+bool Learning::has_ended_in_lesson() const {
+  std::error_code ignored;
+  return guide_.lesson() == nullptr && state_.learner.screen == "lesson" &&
+         fs::exists(state_.learner.lesson, ignored);
+}
+
 void Learning::look(const LessonRun& run) {
   const lesson::Walkthrough& walk = run.walk();
-  Seen now{walk.lesson().steps.data(), run.path(), {}, walk.reached_step(), walk.finished()};
+  Seen now{walk.lesson().steps.data(), run.path(),     {}, walk.reached_step(),
+           walk.reached_beat() > 0,    walk.finished()};
   // The author's run has judged all questions already, so an answer need not wait for its task.
   const presenting::SectionedLesson* judged = run.sections();
   for (const auto* predict : lesson::parts_of<lesson::Predict>(walk.lesson().steps)) {
     const bool counts = judged != nullptr || walk.has_verdict(*predict);
-    now.answers.push_back(counts ? walk.answer_to(*predict) : std::nullopt);
+    const std::vector<std::size_t> tries = walk.tries_at(*predict);
+    const auto answer = tries.empty() ? walk.answer_to(*predict) : tries.front();
+    now.answers.push_back(counts ? answer : std::nullopt);
   }
   if (now == seen_) return;
   const std::string name = lesson::name_of(run.path());
   // A lesson keeps its answers when it is reloaded or switches language.
   if (name != lesson::name_of(seen_.path)) answers_.clear();
+  if (!now.has_moved || name != looked_up_) looked_up_.clear();
   seen_ = now;
   std::map<std::string, std::size_t> answers;
   const std::vector<progress::QuestionPlace> questions = progress::questions_of(walk.lesson());
@@ -85,8 +108,9 @@ void Learning::look(const LessonRun& run) {
                             keys[i]->choices[choice].right);
   }
   answers_ = std::move(answers);
-  // Looking at the first step does not count as starting the lesson.
-  if (!remembers || (now.step == 0 && !now.finished && answers_.empty())) return;
+  // Looking at the first beat does not count as starting the lesson.
+  if (!remembers || !looked_up_.empty() || (!now.has_moved && !now.finished && answers_.empty()))
+    return;
   const auto known = memory_.learnt().lessons.find(name);
   const std::size_t steps = walk.lesson().steps.size();
   const bool news = known == memory_.learnt().lessons.end() || known->second.step <= now.step ||
@@ -135,20 +159,31 @@ std::string Learning::path_of(const std::string& lesson, const std::string& file
   return fs::exists(path, error) ? path : "";
 }
 
-LessonStanding Learning::standing(const LessonEntry& entry) {
+LessonStanding Learning::standing(const std::string& path) {
   LessonStanding out;
-  const auto found = memory_.learnt().lessons.find(entry.name);
-  if (entry.lecture || found == memory_.learnt().lessons.end()) return out;
+  const auto found = memory_.learnt().lessons.find(lesson::name_of(path));
+  if (found == memory_.learnt().lessons.end()) return out;
   const progress::LessonLearnt& lesson = found->second;
   out.steps = lesson.steps;
   out.step = std::min(lesson.step, lesson.steps);
   out.finished = lesson.finished;
   std::vector<std::string> marks;
-  for (const progress::QuestionPlace& question : catalogued(entry.path).questions)
+  for (const progress::QuestionPlace& question : catalogued(path).questions)
     marks.push_back(question.marks);
   out.questions = marks.size();
   out.right = progress::right_answers(lesson, marks);
   return out;
+}
+
+std::vector<NextLesson> Learning::own_lessons() {
+  std::vector<NextLesson> all;
+  for (const auto& [name, lesson] : memory_.learnt().lessons) {
+    if (lesson.file.empty() || path_of(name, lesson.file).empty()) continue;
+    const Catalogued& read = catalogued(lesson.file);
+    all.push_back(
+        {lesson.file, read.title, read.goal, std::min(lesson.step, lesson.steps), lesson.steps});
+  }
+  return all;
 }
 
 std::optional<NextLesson> Learning::begun() {
@@ -216,6 +251,7 @@ const std::vector<AskedAgain>& Learning::to_ask_again() {
 
 Status Learning::lead(const std::string& path, const There& there) {
   RAFT_TRY(guide_.open(path));
+  looked_up_.clear();
   guide_.pass_until(there);
   LessonRun& run = *guide_.lesson();
   run.to_top = true;
@@ -225,11 +261,34 @@ Status Learning::lead(const std::string& path, const There& there) {
   return Error{Code::kNotFound, tr("{1}: the lesson no longer reaches that question", path)};
 }
 
+Status Learning::open_at(const std::string& path, std::size_t step) {
+  const LessonStanding before = standing(path);
+  RAFT_TRY(lead(path, [step](const lesson::Walkthrough& walk) {
+    return walk.step() >= step || walk.finished();
+  }));
+  if (!before.finished && step >= before.step) looked_up_ = lesson::name_of(path);
+  return ok();
+}
+
+// The open lesson keeps its answers.
+bool Learning::go_on_in_open_lesson() {
+  const auto last = begun();
+  if (!last || guide_.lesson() == nullptr || !looked_up_.empty() ||
+      lesson::name_of(last->path) != lesson::name_of(guide_.lesson()->path()))
+    return false;
+  state_.shown.close(Show::kCourse);
+  state_.welcome_open = false;
+  return true;
+}
+
 Status Learning::go_on() {
-  const auto lesson = begun();
-  if (!lesson) return ok();
-  return lead(lesson->path, [&](const lesson::Walkthrough& walk) {
-    return walk.step() + 1 >= lesson->step || walk.at_last_step();
+  const LearnerPlace place = state_.learner;
+  const auto last = has_ended_in_lesson() ? NextLesson{place.lesson, "", ""} : begun();
+  if (!last) return ok();
+  if (lesson::name_of(last->path) != lesson::name_of(place.lesson))
+    return open_at(last->path, last->step - 1);
+  return lead(last->path, [&place](const lesson::Walkthrough& walk) {
+    return static_cast<int>(walk.beat()) >= place.beat || walk.beat() + 1 == walk.beats().size();
   });
 }
 
@@ -265,7 +324,7 @@ Status Learning::ask_again() {
   while (round_->at < round_->questions.size() && !waits(round_->question())) ++round_->at;
   if (round_->at < round_->questions.size()) return lead_to(round_->question());
   round_.reset();
-  if (!state_.shown.has(Show::kLessonList)) guide_.toggle_list();
+  guide_.open_course();
   return ok();
 }
 

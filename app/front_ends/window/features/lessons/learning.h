@@ -33,7 +33,7 @@ struct AskedAgain {
   std::uint64_t step = 1, number = 1;
 };
 
-// The learner's progress in one lesson of the list.
+// The learner's progress in one lesson.
 struct LessonStanding {
   std::uint64_t step = 0, steps = 0;  // the step reached (0 if not started), and the total
   bool finished = false;
@@ -65,20 +65,28 @@ class Learning {
   // Call once per frame. Records new progress in the open lesson or puzzle.
   void follow();
 
-  LessonStanding standing(const LessonEntry& entry);
+  LessonStanding standing(const std::string& path);
+  // Returns the lessons from other files that the learner has begun or finished.
+  std::vector<NextLesson> own_lessons();
   // Returns the most recent lesson that was started but not finished.
   std::optional<NextLesson> begun();
   // Returns begun() if there is one. Otherwise returns the lesson after the last finished lesson,
   // or the first unfinished lesson. Returns nullopt if all are finished.
   std::optional<NextLesson> next(const std::vector<LessonEntry>& entries);
-  // Opens the lesson that begun() returns, at the step that the learner reached. Earlier steps are
-  // replayed with the lesson's model answers.
+  // Opens the lesson in which the program has ended, or else the one that begun() returns, where
+  // the learner was. Earlier beats are replayed with the lesson's model answers.
   Status go_on();
+  // Does go_on() if that only brings the open lesson into sight, and returns whether it does.
+  bool go_on_in_open_lesson();
+  bool can_go_on() { return has_ended_in_lesson() || begun(); }
+  // Opens a lesson at this step, or at its very end if it has fewer steps. A step beyond those that
+  // the learner has reached is only looked up: it counts as no progress.
+  Status open_at(const std::string& path, std::size_t step);
 
   // Returns the questions that are due, sorted by lesson and step.
   const std::vector<AskedAgain>& to_ask_again();
   // Opens the lesson at the first due question, or at the next question of the current round. After
-  // the last question, ends the round and opens the list of lessons.
+  // the last question, ends the round and opens the course.
   Status ask_again();
   const Round* round() const { return round_ ? &*round_ : nullptr; }
   // Returns the answer to the round's current question. Returns nullopt if there is none yet, or
@@ -94,6 +102,7 @@ class Learning {
     std::string path;
     std::vector<std::optional<std::size_t>> answers;
     std::size_t step = 0;
+    bool has_moved = false;
     bool finished = false;
     bool operator==(const Seen&) const = default;
   };
@@ -104,6 +113,8 @@ class Learning {
   };
   void look(const LessonRun& run);
   void look_at_puzzle();
+  void note_place();
+  bool has_ended_in_lesson() const;
   const Catalogued& catalogued(const std::string& path);
   std::string path_of(const std::string& lesson, const std::string& file) const;
   // lead() opens the lesson and plays it with its model answers until `there` returns true. It
@@ -119,6 +130,8 @@ class Learning {
   LessonPictures pictures_;
   std::chrono::steady_clock::time_point refreshed_;
   Seen seen_;
+  std::string noted_path_;  // the last one that note_place() has resolved
+  std::string looked_up_;   // the name of the open lesson, if open_at() has only looked it up
   std::map<std::string, std::size_t> answers_;   // the open lesson's answers, by question id
   std::map<std::string, Catalogued> catalogue_;  // keyed by the lesson's path
   std::vector<AskedAgain> again_;

@@ -14,7 +14,7 @@ namespace ui {
 namespace {
 
 // The scenes have least sizes, so they are drawn larger and then shrunk.
-constexpr float kLessonPictureZoom = 3;
+constexpr scene::Box kLessonPicture{0, 0, 420, 200};
 
 Status draw_lesson_run(const scene::Pen& pen, const std::string& path) {
   lesson::Loaded loaded = lesson::load_lesson(path);
@@ -23,11 +23,10 @@ Status draw_lesson_run(const scene::Pen& pen, const std::string& path) {
   const lesson::Card card = loaded.parsed.lesson->card;
   lesson::Walkthrough walk(*std::move(loaded.parsed.lesson));
   RAFT_TRY(walk.begin(run));
-  while (!walk.finished() &&
-         (walk.step() + 1 < card.step || walk.waits() != lesson::Waits::kNothing))
+  while (!walk.finished() && (walk.waits() != lesson::Waits::kNothing ||
+                              walk.beats()[walk.beat() + 1].step < card.step))
     RAFT_TRY(walk.go_on(run));
-  const scene::Box box{0, 0, kLessonPictureZoom * LessonPictures::kSize.x,
-                       kLessonPictureZoom * LessonPictures::kSize.y};
+  const scene::Box box = kLessonPicture;
   presenting::Stage stage;
   stage.show(run);
   if (card.logs) {
@@ -40,8 +39,11 @@ Status draw_lesson_run(const scene::Pen& pen, const std::string& path) {
 }
 
 // Words would be too small to read, so they are left out.
-void draw_shrunk(const scene::DisplayList& picture, scene::Point corner, scene::DisplayList& to) {
-  constexpr float k = 1 / kLessonPictureZoom;
+void draw_shrunk(const scene::DisplayList& picture, const scene::Box& room,
+                 scene::DisplayList& to) {
+  const float k = std::min(room.w / kLessonPicture.w, room.h / kLessonPicture.h);
+  const scene::Point corner{room.x + (room.w - k * kLessonPicture.w) / 2,
+                            room.y + (room.h - k * kLessonPicture.h) / 2};
   const auto moved = [&](float x, float y) {
     return scene::Point{corner.x + k * x, corner.y + k * y};
   };
@@ -67,7 +69,7 @@ void draw_shrunk(const scene::DisplayList& picture, scene::Point corner, scene::
 
 }  // namespace
 
-bool LessonPictures::draw(const scene::Pen& pen, const std::string& path, scene::Point corner) {
+bool LessonPictures::draw(const scene::Pen& pen, const std::string& path, const scene::Box& box) {
   if (std::exchange(theme_, &pen.t) != &pen.t) pictures_.clear();
   auto found = pictures_.find(path);
   if (found == pictures_.end()) {
@@ -75,7 +77,7 @@ bool LessonPictures::draw(const scene::Pen& pen, const std::string& path, scene:
     found = pictures_.emplace(path, scene::DisplayList(measure_)).first;
     (void)draw_lesson_run({found->second, pen.t}, path);
   }
-  draw_shrunk(found->second, corner, pen.list);
+  draw_shrunk(found->second, box, pen.list);
   return true;
 }
 

@@ -1,4 +1,4 @@
-// The small pictures in the list of lessons. Each comes from the lesson's own run.
+// The small pictures of the course. Each comes from the lesson's own run.
 #pragma once
 
 #include <map>
@@ -10,12 +10,10 @@ namespace ui {
 
 class LessonPictures {
  public:
-  static constexpr scene::Point kSize{112, 58};
-
   // Lets one more lesson be played. Call once per frame.
   void begin_frame() { may_play_ = true; }
   // Returns false if the picture must wait for another frame. A lesson that fails has no picture.
-  bool draw(const scene::Pen& pen, const std::string& path, scene::Point corner);
+  bool draw(const scene::Pen& pen, const std::string& path, const scene::Box& box);
 
  private:
   scene::RoughMeasure measure_;

@@ -45,29 +45,6 @@ Status Puzzling::open(const std::string& path, std::uint64_t rules) {
   return ok();
 }
 
-void Puzzling::find_puzzles() {
-  puzzles_.clear();
-  const bool chinese = state_.language == words::Language::kChinese;
-  const auto paths = lesson::lessons_in(puzzle::puzzles_folder(), chinese);
-  if (!paths) return;
-  for (const std::string& path : *paths) {
-    const puzzle::Loaded loaded = puzzle::load_puzzle(path);
-    if (!loaded.parsed.puzzle) continue;  // the error is reported when the file is opened
-    const auto number = lesson::number_of(path);
-    puzzles_.push_back({path, lesson::name_of(path), number ? std::to_string(*number) : "",
-                        loaded.parsed.puzzle->title, loaded.parsed.puzzle->fewest});
-    look_.expect_drawn(puzzles_.back().title);
-  }
-}
-
-void Puzzling::toggle_list() {
-  state_.welcome_open = false;
-  if (state_.shown.has(Show::kPuzzleList)) return state_.shown.close(Show::kPuzzleList);
-  state_.shown.open(Show::kPuzzleList);
-  find_puzzles();
-  state_.faults_open = false;  // the list appears where the faults pane is
-}
-
 void Puzzling::follow() {
   if (puzzle() == nullptr || session_.seeking()) return;
   files_.forgive();  // moves are quick to repeat, so never ask to save them

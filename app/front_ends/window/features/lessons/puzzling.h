@@ -3,7 +3,6 @@
 
 #include <cstdint>
 #include <string>
-#include <vector>
 
 #include "raft/result.h"
 
@@ -19,12 +18,6 @@ class Playback;
 class PuzzleRun;
 struct UiState;
 
-// A puzzle that can be opened.
-struct PuzzleEntry {
-  std::string path, name, number, title;
-  std::uint64_t fewest = 0;
-};
-
 class Puzzling {
  public:
   // The arguments must outlive this object.
@@ -36,10 +29,6 @@ class Puzzling {
   // `rules` is that of PuzzleRun::open().
   Status open(const std::string& path, std::uint64_t rules = 0);
   PuzzleRun* puzzle();  // null: none is open
-  // The bundled puzzles. The list is empty until find_puzzles() is called.
-  const std::vector<PuzzleEntry>& puzzles() const { return puzzles_; }
-  void find_puzzles();
-  void toggle_list();
 
   void follow();  // call once per frame
   // Switches the open puzzle to the selected language, and keeps its moves.
@@ -59,7 +48,6 @@ class Puzzling {
   Playback& playback_;
   Files& files_;
   Look& look_;
-  std::vector<PuzzleEntry> puzzles_;
 };
 
 }  // namespace ui

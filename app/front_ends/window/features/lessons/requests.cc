@@ -23,6 +23,10 @@ void carry_out(const PlayUnderRules& ask, Common& app) {
   });
 }
 
+void carry_out(const OpenAtStep& ask, Common& app) {
+  app.files().leave([&app, ask] { return app.part<Learning>().open_at(ask.path, ask.step); });
+}
+
 void carry_out(const HandIn& ask, Common& app) {
   DialogState& dialog = app.state().dialog;
   std::error_code ignored;

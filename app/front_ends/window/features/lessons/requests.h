@@ -22,6 +22,10 @@ struct PlayUnderRules {
   std::string path;
   std::uint64_t rules = 0;
 };
+struct OpenAtStep {
+  std::string path;
+  std::size_t step = 0;
+};
 struct HandIn {
   std::string path, name;
 };
@@ -31,6 +35,7 @@ void carry_out(const AnswerLesson& ask, Common& app);
 void carry_out(const PressMove& ask, Common& app);
 void carry_out(const GoToStep& ask, Common& app);
 void carry_out(const PlayUnderRules& ask, Common& app);
+void carry_out(const OpenAtStep& ask, Common& app);
 void carry_out(const HandIn& ask, Common& app);
 void carry_out(const ForgetLearnt& ask, Common& app);
 

@@ -4,6 +4,8 @@ target_sources(ui PRIVATE
   requests.cc
   tour.cc
   welcome.cc
+  drawings/course.cc
+  drawings/course_path.cc
   drawings/spotlight.cc
   drawings/welcome.cc
   drawings/welcome_pictures.cc)

@@ -1,4 +1,4 @@
-// The welcome screen, and the tour of the window.
+// The welcome screen, the course, and the tour of the window.
 #include <algorithm>
 #include <memory>
 #include <utility>
@@ -6,6 +6,7 @@
 #include "app/front_ends/window/common/panels.h"
 #include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
 #include "app/front_ends/window/features/welcome/actions.h"
+#include "app/front_ends/window/features/welcome/drawings/course.h"
 #include "app/front_ends/window/features/welcome/tour.h"
 #include "app/front_ends/window/features/welcome/welcome.h"
 
@@ -32,10 +33,14 @@ void tour_keys(UiState& state, const Gui& gui) {
   }
 }
 
+bool is_choice(const std::string& widget) {
+  return widget.starts_with("welcome.") || widget.starts_with("course.");
+}
+
 // The arrows move the focus, and Enter or Space chooses. At first they start from the first card.
 void welcome_keys(Gui& gui) {
   const std::vector<std::string>& order = gui.order_before;
-  const auto is_own = [](const std::string& name) { return name.starts_with("welcome."); };
+  const auto is_own = [](const std::string& name) { return is_choice(name); };
   // In the first frame, and after a dialog, the order is still that of other widgets.
   const auto first = std::find_if(order.begin(), order.end(), is_own);
   if (first == order.end()) return;
@@ -63,8 +68,9 @@ class WelcomeFeature final : public Feature {
 
   bool draw(Place place, PanelContext& c) override {
     if (place == Place::kAboveDialogs) draw_tour(c);
-    if (place != Place::kWelcome || !state_.welcome_open || editor_.is_shown()) return false;
-    draw_welcome(c, welcome_.page());
+    if (place != Place::kWelcome || editor_.is_shown() || (!state_.welcome_open && !shows_course()))
+      return false;
+    state_.welcome_open ? draw_welcome(c, welcome_.page()) : draw_course(c, course_);
     return true;
   }
 
@@ -74,30 +80,40 @@ class WelcomeFeature final : public Feature {
       tour_keys(state_, gui);
       return true;
     }
-    if (!state_.welcome_open) return false;
+    if (!state_.welcome_open && !shows_course()) return false;
     if (!ImGui::GetIO().WantTextInput && state_.dialog.open == Dialog::kNone && !gui.menu_open)
       editor_.is_shown() ? editor_.take_keys() : welcome_keys(gui);
     return false;
   }
 
   void work(Phase phase, double /*seconds*/) override {
-    if (phase == Phase::kAfterTime && !state_.welcome_open &&
-        app_.gui().focus.starts_with("welcome."))
-      app_.clear_focus();
+    if (phase != Phase::kAfterTime) return;
+    if (!shows_course()) course_ = {};
+    const std::string_view own = state_.welcome_open ? "welcome."
+                                 : shows_course()    ? "course."
+                                                     : "-";
+    if (is_choice(app_.gui().focus) && !app_.gui().focus.starts_with(own)) app_.clear_focus();
   }
 
   bool escape(Depth depth) override {
     if (depth == Depth::kGesture) return std::exchange(state_.tour, std::nullopt).has_value();
-    if (depth != Depth::kWelcome || !state_.welcome_open) return false;
-    welcome_.go_back();
+    if (depth != Depth::kWelcome || (!state_.welcome_open && !shows_course())) return false;
+    if (state_.welcome_open) {
+      welcome_.go_back();
+    } else if (std::exchange(course_.question, "").empty()) {
+      state_.shown.close(Show::kCourse);
+    }
     return true;
   }
 
  private:
+  bool shows_course() const { return state_.shown.has(Show::kCourse); }
+
   Common& app_;
   UiState& state_;
   LectureEditor& editor_;
   Welcome welcome_;
+  CourseView course_;
 };
 
 }  // namespace

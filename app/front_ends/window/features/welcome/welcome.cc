@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/explaining/explain/first_start.h"
+#include "app/explaining/explain/sentences.h"
 #include "app/front_ends/window/common/common.h"
 #include "app/front_ends/window/features/draw_logs/actions.h"
 #include "app/front_ends/window/features/draw_logs/setting_up.h"
@@ -161,6 +162,7 @@ void Welcome::play() {
        {action::kEndLecture, action::kLessonClose, action::kPuzzleClose, action::kWatchMode}) {
     if (app_.why_off(action).empty()) app_.perform(action);
   }
+  app_.state().shown.close(Show::kCourse);
 }
 
 // The cluster of the welcome screen has its leader already. If the user has not touched it, a new
@@ -175,13 +177,20 @@ void Welcome::try_it() {
   app_.state().playing = true;
 }
 
-// The crash is no work that the user would want to save.
+// The crash is no work that the user would want to save. The last victim comes back first, so that
+// a majority is always up.
 void Welcome::crash_leader() {
   const raft::NodeId leader = target();
   if (leader == raft::kNoNode) return;
   const bool unsaved = app_.files().unsaved();
-  play();
-  app_.commands().run({"crash " + words::node_label(leader)});
+  std::vector<std::string> lines{"crash " + words::node_label(leader)};
+  for (const sim::NodeView& node : app_.view().nodes) {
+    if (node.state == sim::NodeState::kDown)
+      lines.push_back("restart " + words::node_label(node.id));
+  }
+  app_.commands().run(lines);
+  app_.state().welcome_open = true;
+  app_.state().notice.clear();
   if (!unsaved) app_.files().forgive();
   app_.state().playing = true;
 }
@@ -267,6 +276,8 @@ WelcomePage Welcome::page() {
   } else if (page.target != raft::kNoNode) {
     page.caption = state.playing ? tr("This cluster is live. Click the leader to crash it.")
                                  : tr("Click the leader to crash it.");
+  } else if (app_.view().leader == raft::kNoNode) {
+    page.caption = explain::cluster_sentence(app_.view());
   }
   return page;
 }

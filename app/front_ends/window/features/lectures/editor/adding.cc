@@ -42,7 +42,7 @@ void draw_origin(PanelContext& c, LectureEditor& editor, Surface& s, const scene
 
 // Returns the lessons that have all the words, the most relevant first.
 std::vector<const LessonEntry*> lessons_matching(const PanelContext& c, const std::string& search) {
-  const lesson::WordSearch& lessons = c.part<Lecture>().lessons();
+  const lesson::WordSearch& lessons = c.part<Guide>().search();
   std::vector<const LessonEntry*> matching;
   for (const lesson::WordSearch::Found& found : lessons.find(search)) {
     for (const LessonEntry& entry : c.part<Guide>().lessons()) {
@@ -101,7 +101,7 @@ void draw_lesson_row(PanelContext& c, LectureEditor& editor, Surface& s, const s
       });
   const std::string name = "editor.lesson:" + entry.name;
   const Touch touch = s.touch(name, row);
-  s.tip(name, touch, {entry.title, entry.idea});
+  s.tip(name, touch, {entry.title, entry.goal});
   if (touch.clicked) send_lesson(c, entry);
   const float y = row.y + row.h / 2, x = row.right() - 17;
   const scene::Style aside = soft_text(s, scene::Anchor::kEnd);

@@ -9,6 +9,7 @@
 #include "app/front_ends/window/features/lectures/panels/class_view.h"
 #include "app/front_ends/window/features/lectures/requests.h"
 #include "app/front_ends/window/features/lessons/actions.h"
+#include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/widgets/keys.h"
 #include "app/teaching/lesson/library.h"
 
@@ -33,7 +34,7 @@ void add_detour_field(PanelContext& c, Column& column, DetourList& list) {
   // Enter ends the typing, and the next letters would then be shortcuts.
   list.fresh = enter;
   if (list.words.empty()) return;
-  const WordSearch& lessons = c.part<Lecture>().lessons();
+  const WordSearch& lessons = c.part<Guide>().search();
   const std::vector<WordSearch::Found> found = lessons.find(list.words);
   const std::size_t chosen = list.chosen;
   if (typing && key_pressed(key::kDown) && chosen + 1 < found.size()) ++list.chosen;
@@ -59,7 +60,7 @@ void add_detour_steps(PanelContext& c, Column& column, const WordSearch::Entry& 
 // A lesson that words have found shows its step at once. Any other unfolds its steps.
 void add_detour_row(PanelContext& c, Column& column, const WordSearch::Found& found, bool chosen) {
   DetourList& list = c.state.own<HallState>().detours;
-  const WordSearch::Entry& entry = c.part<Lecture>().lessons().entries()[found.entry];
+  const WordSearch::Entry& entry = c.part<Guide>().search().entries()[found.entry];
   const bool searched = !list.words.empty();
   const float top = column.used().bottom();
   const ItemOptions options{.chosen = chosen};
@@ -83,8 +84,9 @@ void add_detour_row(PanelContext& c, Column& column, const WordSearch::Found& fo
 void draw_detour_rows(PanelContext& c, const scene::Box& box, const DetourList& list) {
   Pane s(c.gui, "###detours", box, c.gui.theme->raised, true, true);
   Column column(s, kDetourMargin, Gap::kSmall);
-  const std::vector<WordSearch::Found> found = c.part<Lecture>().lessons().find(list.words);
-  if (found.empty()) column.paragraph(tr("No lesson has these words."), column.type().soft);
+  const std::vector<WordSearch::Found> found = c.part<Guide>().search().find(list.words);
+  if (found.empty() || !found.front().answers)
+    column.paragraph(lesson::not_covered_words(), column.type().soft);
   for (std::size_t i = 0; i < found.size(); ++i)
     add_detour_row(c, column, found[i], !list.words.empty() && i == list.chosen);
   column.scroll_if_needed();

@@ -20,10 +20,39 @@ Box step_bar(const Box& row, std::uint64_t i, std::uint64_t count) {
 
 }  // namespace
 
-Piece logo_piece() {
-  return piece::picture({26, 24}, [](Surface& s, const scene::Box& box) {
-    draw_logo(s.pen(), {box.x + 11, box.y + 12}, 10);
+Piece course_button(std::string label) {
+  static constexpr float kSigns = 54;
+  Piece out = piece::picture({}, [label](Surface& s, const Box& box) {
+    const scene::Theme& t = s.t();
+    const float y = box.y + box.h / 2;
+    s.list().rect(box, 7, {.fill = t.raised, .stroke = t.divider});
+    s.list().path({{box.x + 17, y - 5}, {box.x + 12, y}, {box.x + 17, y + 5}}, false,
+                  s.pen().rounded(t.ink, 2));
+    draw_logo(s.pen(), {box.x + 36, y + 1}, 9);
+    s.list().text(box.x + kSigns, y + 5, label, {.size = 15, .color = t.ink, .weight = 600});
   });
+  out.measure = [label = std::move(label)](Surface& s, float /*room*/) {
+    const float words = s.list().width(label, {.size = 15, .weight = 600});
+    return scene::Point{kSigns + (label.empty() ? 0 : words + 12), 34};
+  };
+  return out;
+}
+
+Piece beat_dots(const lesson::Walkthrough& walk) {
+  static constexpr float kApart = 22;
+  const std::vector<std::size_t>& beats = walk.shown_step().beats;
+  const float apart = std::min(kApart, 8 * kApart / static_cast<float>(beats.size()));
+  const auto paint = [&beats, apart, now = walk.shown_beat().first](Surface& s, const Box& box) {
+    float x = box.x + 6;
+    for (const std::size_t beat : beats) {
+      const scene::Color ink = beat == now ? s.t().accent : s.t().ink2;
+      s.list().circle(
+          x, box.y + box.h / 2, beat == now ? 7 : 5,
+          beat <= now ? scene::Paint{.fill = ink} : s.pen().stroked(s.t().control, 1.5F));
+      x += apart;
+    }
+  };
+  return piece::picture({apart * static_cast<float>(beats.size()), 32}, paint);
 }
 
 Piece lesson_steps(const lesson::Walkthrough& walk, std::function<void(std::size_t)> go_to) {

@@ -9,7 +9,10 @@
 
 namespace ui::drawing {
 
-Piece logo_piece();
+// A frame with an arrow and the logo. The label may be empty.
+Piece course_button(std::string label);
+// A dot for each beat of the shown step.
+Piece beat_dots(const lesson::Walkthrough& walk);
 // A bar for each step. A click on a step that the learner has reached calls `go_to`.
 Piece lesson_steps(const lesson::Walkthrough& walk, std::function<void(std::size_t)> go_to);
 // A bar for each move of the shortest solution, plus a red bar for each extra move the player made.

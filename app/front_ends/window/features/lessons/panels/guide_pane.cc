@@ -105,25 +105,13 @@ void add_rules_strip(const PanelContext& c, const std::string& path, std::uint64
 
 bool is_second_click(const PanelContext& c) {
   // Without animations, a script clicks faster than any person.
-  return c.part<Guide>().moves() && !c.gui.press &&
-         ImGui::GetIO().MouseClickedLastCount[0] % 2 == 0;
+  return c.part<Guide>().moves() && !c.gui.press && ImGui::GetIO().MouseClickedLastCount[0] > 1;
 }
 
 Callback once(const PanelContext& c, Request request) {
   return [&c, send = c.sends(std::move(request))] {
     if (!is_second_click(c)) send();
   };
-}
-
-void add_list_head(PanelContext& c, Column& column, const std::string& name,
-                   const std::string& title, Action toggle) {
-  column.line({piece::text(title, column.type().title), piece::fill(),
-               close_button(column.theme(), name + ".close", c.sends(toggle))});
-  column.gap(Gap::kMedium);
-}
-
-Piece list_number(const Column& column, const std::string& number) {
-  return piece::right_aligned(number, colored(column.type().code, column.theme().ink2), "00");
 }
 
 }  // namespace ui

@@ -1,4 +1,4 @@
-// The pane that lessons, puzzles and their lists share: text that scrolls, and strips below it.
+// The pane that lessons and puzzles share: text that scrolls, and strips below it.
 #pragma once
 
 #include <cstdint>
@@ -45,14 +45,9 @@ void add_rules_strip(const PanelContext& c, const std::string& path, std::uint64
                      const std::optional<lesson::Outdated>& outdated,
                      std::vector<GuideStrip>& strips);
 
-// True if this click is the second of a double click, which must not hit the next step's button.
+// True if this click follows another at once. It must not hit the next step's button.
 bool is_second_click(const PanelContext& c);
 // Like PanelContext::sends(), but a double click counts once.
 Callback once(const PanelContext& c, Request request);
-
-// The title of a list, and the key that closes it.
-void add_list_head(PanelContext& c, Column& column, const std::string& name,
-                   const std::string& title, Action toggle);
-Piece list_number(const Column& column, const std::string& number);
 
 }  // namespace ui

@@ -5,6 +5,7 @@
 
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/lessons/panels/guide_pane.h"
+#include "app/front_ends/window/features/lessons/panels/lesson_slider.h"
 #include "app/front_ends/window/features/lessons/panels/lessons.h"
 #include "app/front_ends/window/features/lessons/panels/task_card.h"
 #include "app/front_ends/window/features/lessons/requests.h"
@@ -68,7 +69,8 @@ presenting::StudentPicture::Setting picture_setting(const PanelContext& c) {
   setting.hides_mistakes = c.lesson->hides_mistakes();
   setting.is_away = c.lesson->away;
   setting.is_on_its_way = c.lesson->movement.has_value();
-  setting.news_after = c.lesson->walk().step_begins_after();
+  setting.news_after = c.lesson->walk().beat_begins_at().events;
+  setting.sample = slider_sample(*c.lesson);
   return setting;
 }
 
@@ -83,7 +85,7 @@ class GuidePicture {
     const scene::Box all{0, 0, s_.w(), s_.h()};
     const picture::Marks& marks =
         picture_.draw(s_.pen(), all, c_.part<Guide>().moves() && !c_.state.reduced_motion);
-    if (!picture_.has_opened()) {
+    if (!picture_.has_opened() && setting.sample == nullptr) {
       // A message may lie on a node, and both on the line of a cut.
       for (const MarkKind kind : {MarkKind::kMessage, MarkKind::kNode, MarkKind::kPartition}) {
         for (const Mark& mark : marks) {
@@ -109,6 +111,18 @@ class GuidePicture {
     }
   }
 
+  // If a beat's task asks to deliver a message, any of its kind to the same node will do.
+  bool is_like_asked_one(std::uint64_t id) const {
+    const sim::MessageView* clicked = find_message(c_.view, id);
+    if (c_.lesson == nullptr || clicked == nullptr || c_.lesson->walk().sentence() == nullptr)
+      return false;
+    return std::any_of(moves_.begin(), moves_.end(), [clicked](const ClickableMove& move) {
+      const auto* asked = std::get_if<sim::Deliver>(&move.command);
+      return asked != nullptr && asked->message.type == clicked->type &&
+             asked->message.to == clicked->to;
+    });
+  }
+
   void touch(const picture::Marks& marks, const Mark& mark) {
     std::vector<const ClickableMove*> own;
     for (const ClickableMove& move : moves_) {
@@ -125,13 +139,16 @@ class GuidePicture {
         mark.box.inset(is_node ? 0 : -4), true, false);
     if (touch.hovered) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
     if (touch.clicked && own.size() == 1) return own.front()->make();
+    if (touch.clicked && !is_node && is_like_asked_one(mark.number))
+      return once(c_, sim::Command(sim::Deliver{{mark.number, "", {}, {}}}))();
     const bool has_menu = is_node || find_message(c_.view, mark.number) != nullptr;
     const bool wants_menu =
         !own.empty() || (c_.lesson != nullptr && asks_for_own_commands(*c_.lesson));
     if (has_menu && (touch.right_clicked || (touch.clicked && wants_menu))) {
       open_menu_on(c_.state, is_node ? scene::Target::of_node(mark.node)
                                      : scene::Target::of_message(mark.number));
-    } else if (touch.clicked && !is_second_click(c_)) {
+    } else if (touch.clicked && !is_second_click(c_) &&
+               (c_.lesson == nullptr || c_.lesson->walk().lesson().close_ups)) {
       picture_.open(is_node ? presenting::CloseUpOf{mark.node}
                             : presenting::CloseUpOf{.message = mark.number});
     }

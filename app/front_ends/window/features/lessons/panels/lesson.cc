@@ -5,6 +5,8 @@
 #include <variant>
 
 #include "app/front_ends/window/features/lessons/actions.h"
+#include "app/front_ends/window/features/lessons/drawings/marks.h"
+#include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/lessons/panels/guide_pane.h"
 #include "app/front_ends/window/features/lessons/panels/lesson_slider.h"
 #include "app/front_ends/window/features/lessons/panels/lessons.h"
@@ -12,8 +14,10 @@
 #include "app/front_ends/window/features/lessons/panels/task_card.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/widgets/rich_text.h"
+#include "app/pictures/class_picture/exhibit.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/teller/orders.h"
+#include "app/support/characters/line_breaks.h"
 #include "app/teaching/lesson/lesson.h"
 #include "app/teaching/lesson/walkthrough.h"
 #include "app/teaching/lesson/wall_figures.h"
@@ -38,13 +42,13 @@ class LessonPane {
     add_head();
     const std::vector<lesson::Part>& parts = walk_.shown_step().parts;
     float newest_top{};
-    for (std::size_t i = 0; i < run_.parts_in_sight(); ++i) {
+    for (std::size_t i = walk_.shown_beat().first; i < run_.parts_in_sight(); ++i) {
       if (i == run_.new_from) newest_top = column_.used().bottom();
       add_part(parts[i]);
     }
     // A hint may come after the current goal in the lesson's file. Show such hints too.
     const bool hints = walk_.asked() == nullptr && !run_.movement;
-    for (std::size_t i = walk_.shown_parts(); hints && i < parts.size(); ++i) {
+    for (std::size_t i = walk_.shown_parts(); hints && i < walk_.shown_beat().end; ++i) {
       if (const auto* hint = std::get_if<lesson::Hint>(&parts[i])) add_hint(*hint);
     }
     if (!run_.error.empty()) add_error();
@@ -54,7 +58,8 @@ class LessonPane {
     }
     run_.spare = column_.surface().h() - column_.used().bottom() - length(Gap::kMedium);
     // The step is complete without them, so they may lie below the edge of the pane.
-    if (hints && run_.parts_in_sight() == parts.size()) add_wall_figures();
+    if (hints && run_.parts_in_sight() == parts.size() && walk_.sentence() == nullptr)
+      add_wall_figures();
     scroll(newest_top);
   }
 
@@ -67,7 +72,41 @@ class LessonPane {
     --run_.to_end;
   }
 
+  // A sentence that stands alone is near the middle of the pane. It keeps its place for as long as
+  // its beat is shown.
+  void add_beat_head() {
+    const std::vector<lesson::Part>& parts = walk_.shown_step().parts;
+    bool has_more = walk_.beat() + 1 == walk_.beats().size();
+    float needed = 340;
+    for (std::size_t i = walk_.shown_beat().first; i < walk_.shown_beat().end; ++i) {
+      has_more = has_more || std::holds_alternative<lesson::Predict>(parts[i]) ||
+                 std::holds_alternative<lesson::Slider>(parts[i]);
+      if (&parts[i] == lesson::last_of_goal(walk_.shown_step())) needed = 560;
+    }
+    const float spare = std::max(0.0F, column_.surface().h() - needed);
+    column_.picture(has_more ? 0 : spare / 2);
+    column_.text(walk_.shown_step().title, guide_.remark);
+    column_.gap(Gap::kMedium);
+    // A drafted sentence may be as long as a paragraph.
+    constexpr std::size_t kShortSentence = 110;
+    const bool is_short =
+        characters::columns_of(lesson::plain(*walk_.sentence())) <= kShortSentence;
+    scene::Style large = guide_.prose;
+    large.size =
+        std::round(large.size * (is_short && !has_more && !c_.layout.narrow ? 1.7F : 1.2F));
+    add_text(column_, *walk_.sentence(), large);
+    static constexpr scene::Icon kAgain = scene::Icon::kPlay;
+    const bool moves =
+        run_.movement || c_.view.position != walk_.beat_begins_at() ||
+        picture::exhibit_in<picture::Majorities>(c_.part<Guide>().picture().content()) != nullptr;
+    const Piece again = piece::button("lesson.again", {.label = tr("Play again"), .icon = &kAgain},
+                                      once(c_, action::kLessonAgain));
+    column_.flow({drawing::beat_dots(walk_), moves ? again : piece::none()},
+                 has_more ? Gap::kSmall : Gap::kLarge);
+  }
+
   void add_head() {
+    if (walk_.sentence() != nullptr) return add_beat_head();
     scene::Style title = guide_.lead;
     title.size = std::round(1.4F * guide_.prose.size);
     column_.paragraph(walk_.shown_step().title, title);
@@ -75,8 +114,9 @@ class LessonPane {
 
   void add_part(const lesson::Part& part) {
     if (const auto* prose = std::get_if<lesson::Prose>(&part)) {
+      const std::size_t told = &prose->blocks.front().text == walk_.sentence() ? 1 : 0;
       column_.gap(Gap::kMedium);
-      add_prose(column_, prose->blocks, guide_.prose, run_.path());
+      add_prose(column_, std::span(prose->blocks).subspan(told), guide_.prose, run_.path());
       column_.gap(Gap::kSmall);
     }
     if (&part == lesson::last_of_goal(walk_.shown_step()) && walk_.attempt() != nullptr)
@@ -146,15 +186,15 @@ class LessonPane {
     const lesson::Score score = walk_.score();
     column_.rule();
     column_.paragraph(tr("That was the lesson"), type_.subtitle);
-    if (score.asked > 0) {
+    // A lesson that was opened at its end has passed its questions.
+    if (score.answered > 0) {
       column_.paragraph(tr("Predicted right: {1} of {2}", score.right, score.asked), guide_.row);
       for (const auto* predict : lesson::parts_of<lesson::Predict>(walk_.lesson().steps))
         add_prediction_result(column_, walk_, *predict);
     }
     if (!run_.is_on_trial())
       column_.flow(
-          {piece::button("lesson.all", {.label = tr("All lessons")}, c_.sends(action::kLessons)),
-           piece::button("lesson.puzzles", {.label = tr("Puzzles")}, c_.sends(action::kPuzzles))},
+          {piece::button("lesson.all", {.label = tr("All lessons")}, c_.sends(action::kLessons))},
           Gap::kMedium);
     bool has_heading = false;
     for (const auto* block : lesson::parts_of<lesson::Commands>(walk_.lesson().steps)) {
@@ -235,7 +275,9 @@ Piece lesson_next_button(const PanelContext& c, const LessonRun& run) {
   if (!run.walk().finished()) return next(action::kLessonNext, tr("Next"), tr("To the next step"));
   if (!run.next_path().empty())
     return next(action::kLessonFollowing, tr("Next lesson"), tr("Open the lesson that follows"));
-  return next(action::kLessonClose, tr("Close"), tr("Close the lesson; the run stays"));
+  if (run.is_on_trial()) return next(action::kLessonClose, tr("Close"), tr("Close the lesson"));
+  return next(action::kLessonClose, tr("To the course"),
+              tr("Close the lesson, and go to the course"));
 }
 
 // The way past a question or a task.
@@ -263,27 +305,33 @@ Piece lesson_inside_button(const PanelContext& c, const LessonRun& run) {
 
 GuideStrip lesson_footer(const PanelContext& c, const LessonRun& run) {
   const lesson::Walkthrough& walk = run.walk();
-  const bool first = walk.step() == 0;
+  const bool first = walk.beat() == 0;
   const ButtonOptions back{
       .label = tr("Back"),
       .enabled = !first,
       .tip = {first ? tr("This is the first step") : tr("To the previous step [Page Up]"),
               first ? "" : tr("Time goes back with it."), ""}};
   // Offer the hint only after the learner has answered the question.
-  const bool has_hint =
-      !lesson::parts_of<lesson::Hint>(walk.shown_step()).empty() || asks_for_own_commands(run);
+  const auto parts = walk.shown_step().parts.begin();
+  const bool has_hint = asks_for_own_commands(run) ||
+                        std::any_of(parts + static_cast<std::ptrdiff_t>(walk.shown_beat().first),
+                                    parts + static_cast<std::ptrdiff_t>(walk.shown_beat().end),
+                                    [](const lesson::Part& part) {
+                                      return std::holds_alternative<lesson::Hint>(part);
+                                    });
   const ButtonOptions hint{.label = tr("Hint"),
                            .kind = run.hint_shown ? ButtonKind::kChosen : ButtonKind::kPlain,
                            .enabled = has_hint && walk.asked() == nullptr && !run.movement,
                            .tip = {run.hint_shown ? tr("Hide the hint") : tr("Show the hint")}};
-  const bool is_over = run.finished();
-  return guide_footer(
-      c, "###lesson_footer",
-      {footer_button(c, "lesson.back", back, action::kLessonBack),
-       is_over && !has_hint ? piece::none()
-                            : footer_button(c, "lesson.hint", hint, action::kLessonHint),
-       is_over ? piece::none() : lesson_show_button(c, run), piece::fill(),
-       lesson_inside_button(c, run), lesson_next_button(c, run)});
+  // A beat has no buttons that it has no use for.
+  const bool is_over = run.finished() || (walk.sentence() != nullptr && !waits_for_learner(run));
+  return guide_footer(c, "###lesson_footer",
+                      {footer_button(c, "lesson.back", back, action::kLessonBack),
+                       (is_over || walk.sentence() != nullptr) && !has_hint
+                           ? piece::none()
+                           : footer_button(c, "lesson.hint", hint, action::kLessonHint),
+                       is_over ? piece::none() : lesson_show_button(c, run), piece::fill(),
+                       lesson_inside_button(c, run), lesson_next_button(c, run)});
 }
 
 }  // namespace

@@ -145,6 +145,18 @@ void add_slider(PanelContext& c, Column& column, LessonRun& run, const lesson::S
     run.outdated = lesson::find_outdated(run.walk().lesson(), true);
 }
 
+const presenting::SliderSample* slider_sample(LessonRun& run) {
+  const lesson::Walkthrough& walk = run.walk();
+  if (walk.sentence() == nullptr || !run.sliders || run.movement || run.away) return nullptr;
+  for (std::size_t part = walk.shown_beat().first; part < walk.shown_parts(); ++part) {
+    if (const auto* slider = std::get_if<lesson::Slider>(&walk.shown_step().parts[part])) {
+      run.sliders->sample.follow(*slider, run.sliders->of(*slider).at);
+      return &run.sliders->sample;
+    }
+  }
+  return nullptr;
+}
+
 void finish_sliders(LessonRun* run) {
   if (run != nullptr && run->sliders) run->sliders->finish();
 }

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "app/front_ends/window/widgets/column.h"
+#include "app/presenting/for_student/slider_sample.h"
 #include "app/teaching/lesson/slider_work.h"
 
 namespace ui {
@@ -31,6 +32,7 @@ class LessonSliders {
   };
   Slider& of(const lesson::Slider& slider);
   void finish();
+  presenting::SliderSample sample;
 
  private:
   std::map<std::string, Slider> sliders_;  // by lesson::Slider::rules
@@ -38,6 +40,8 @@ class LessonSliders {
 
 void add_slider(PanelContext& c, Column& column, LessonRun& run, const lesson::Slider& slider,
                 const scene::Style& style);
+// Returns a run with the chosen value, or null unless the shown beat has a slider.
+const presenting::SliderSample* slider_sample(LessonRun& run);
 // Computes all results of the sliders at once, for a screenshot. `run` may be null.
 void finish_sliders(LessonRun* run);
 

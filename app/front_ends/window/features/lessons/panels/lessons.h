@@ -12,9 +12,7 @@ namespace ui {
 void draw_guide_screen(PanelContext& c);
 void draw_guide_picture(PanelContext& c);
 void draw_lesson(PanelContext& c, LessonRun& run);
-void draw_lesson_list(PanelContext& c);
 void draw_puzzle(PanelContext& c, PuzzleRun& run);
-void draw_puzzle_list(PanelContext& c);
 // The bar above a lesson while one of its questions is asked again.
 void draw_asked_again(PanelContext& c, const scene::Box& box);
 // The bar that leads back to a lesson or puzzle from All tools.

@@ -22,6 +22,7 @@ class PredictionCard {
         guide_(c),
         predict_(predict),
         answer_(run.walk().answer_to(predict)),
+        tries_(run.walk().tries_at(predict)),
         clickable_(run.walk().asked() == &predict || run.walk().open_again() == &predict),
         open_(clickable_ || run.walk().is_open_again(predict)),
         decided_(!open_ && run.tells_verdict(predict)) {}
@@ -42,6 +43,12 @@ class PredictionCard {
  private:
   // A choice has no tooltip, because that would cover the choices below it.
   void add_choice(Column& column, std::size_t i) {
+    if (std::count(tries_.begin(), tries_.end(), i) > 0) {
+      // Only the last try keeps its room.
+      if (open_ && i == tries_.back())
+        add_judged(column, predict_.choices[i], tr("Not quite. Try again."));
+      return;
+    }
     const bool chosen = answer_ == i;
     if (!open_ && !chosen) return;
     const std::string name = clickable_ ? "lesson.choice:" + std::to_string(i + 1) : "";
@@ -78,7 +85,7 @@ class PredictionCard {
   void add_verdict(Column& column) const {
     const auto& choices = predict_.choices;
     const bool knew = answer_ && choices[*answer_].right;
-    if (answer_)
+    if (answer_ && tries_.empty())
       add_judged(column, choices[*answer_],
                  knew ? tr("Your answer: right") : tr("Your answer: not quite"));
     for (const lesson::Choice& choice : choices) {
@@ -92,6 +99,7 @@ class PredictionCard {
   const GuideType guide_;
   const lesson::Predict& predict_;
   const std::optional<std::size_t> answer_;
+  const std::vector<std::size_t> tries_;
   const bool clickable_;
   const bool open_;     // the learner may still answer, now or later
   const bool decided_;  // the run has shown which answer is right

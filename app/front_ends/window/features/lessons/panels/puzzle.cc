@@ -182,7 +182,7 @@ GuideStrip puzzle_footer(const PanelContext& c, const PuzzleRun& run) {
                       tr("Copy the moves so far as text"))
               : piece::none(),
        piece::fill(),
-       footer_button(c, "puzzle.next", next, last ? action::kPuzzles : action::kPuzzleNext)});
+       footer_button(c, "puzzle.next", next, last ? action::kLessons : action::kPuzzleNext)});
 }
 
 }  // namespace

@@ -22,7 +22,7 @@ namespace {
 struct GuideHead {
   std::string number, title, progress, about_closing;
   Piece bars;
-  Action close, list;
+  Action close;
 };
 
 GuideHead guide_head(PanelContext& c) {
@@ -33,8 +33,7 @@ GuideHead guide_head(PanelContext& c) {
             tr("{1}, the fewest are {2}", puzzle::count_words(game.count()), game.puzzle().fewest),
             "",
             drawing::puzzle_steps(game.count(), game.puzzle().fewest),
-            action::kPuzzleClose,
-            action::kPuzzles};
+            action::kPuzzleClose};
   }
   const lesson::Walkthrough& walk = c.lesson->walk();
   return {
@@ -43,8 +42,7 @@ GuideHead guide_head(PanelContext& c) {
       tr("step {1} of {2}", walk.step() + 1, walk.lesson().steps.size()),
       c.lesson->is_on_trial() ? "" : tr("Your step and your answers are kept."),
       drawing::lesson_steps(walk, [&c](std::size_t step) { c.out.emplace_back(GoToStep{step}); }),
-      action::kLessonClose,
-      action::kLessons};
+      action::kLessonClose};
 }
 
 // Esc does not do what the cross does, because one press too many would end a lesson.
@@ -62,9 +60,9 @@ void draw_guide_header(PanelContext& c) {
   s.list().rect({.y = s.h() - t.line, .w = s.w(), .h = t.line}, {}, {.fill = t.divider});
   draw_centred(s, length(c.layout.narrow ? Gap::kMedium : Gap::kLarge), [&](Column& column) {
     column.line(
-        {unless_narrow(piece::touchable(
-             "guide.list", piece::joined({drawing::logo_piece(), piece::label(head.number, plain)}),
-             {tr(info(head.list).what)}, c.sends(head.list))),
+        {piece::touchable("guide.list", drawing::course_button(c.layout.narrow ? "" : tr("Course")),
+                          {tr(info(action::kLessons).what)}, c.sends(action::kLessons)),
+         unless_narrow(piece::space(Gap::kTight)), unless_narrow(piece::label(head.number, plain)),
          piece::text(head.title, bold(colored(plain, t.ink))), unless_narrow(dialect),
          piece::fill(), unless_narrow(piece::exactly(Share::kFifth, head.bars)),
          unless_narrow(piece::space(Gap::kSmall)), piece::label(head.progress, small),

@@ -26,6 +26,8 @@ void add_buttons(PanelContext& c, Column& card, const LessonRun& run) {
   // The buttons keep their places while a move plays.
   const std::size_t made = run.movement ? run.movement->made : attempt.made();
   for (lesson::Offer offer : lesson::offers_of(task, made, run.hint_shown)) {
+    // The later moves could tell how the task ends.
+    if (run.walk().sentence() != nullptr && offer.state == State::kLater) continue;
     if (offer.can_be_pressed() && (run.movement || attempt.is_out_of_reach()))
       offer.state = State::kLater;
     card.gap(Gap::kMedium);

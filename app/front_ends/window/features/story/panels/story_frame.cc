@@ -1,4 +1,4 @@
-// What frames a story's steps: its picture in the list of lessons, and its way into Step.
+// What frames a story's steps: its picture in the course, and its way into Step.
 #include "app/explaining/step/stop_kinds.h"
 #include "app/front_ends/window/features/story/panels/story.h"
 #include "app/front_ends/window/features/story/story_requests.h"
@@ -12,7 +12,7 @@ void add_card_picture(PanelContext& c, Column& page) {
   const auto set = [&c](std::size_t pictured, bool logs) {
     return c.sends(InStory{in_story::SetPicture{pictured, logs}});
   };
-  page.heading(tr("Picture in the list of lessons"));
+  page.heading(tr("Picture in the course"));
   page.flow(
       {piece::choice("story.picture", {{tr_later("Ring"), !card.logs, set(card.step - 1, false)},
                                        {tr_later("Logs"), card.logs, set(card.step - 1, true)}}),

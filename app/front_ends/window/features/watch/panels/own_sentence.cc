@@ -27,7 +27,7 @@ Sentence about_look(const LookAt& look) {
   return {characters::printable(look.sentence),
           look.lesson.empty() ? tr("The web address that you opened says this.")
                               : tr("From the lesson “{1}”", look.lesson),
-          "", ""};
+          "", look.path.empty() ? "" : tr("Back to the lesson")};
 }
 
 bool is_proved_later(const check::Difference& difference) {
@@ -47,8 +47,8 @@ Sentence about_difference(const check::Difference& first, const sim::Position& n
 }
 
 void press(PanelContext& c, const check::Difference* first) {
-  if (c.state.needs_program) {
-    c.out.emplace_back(action::kOwnCore);
+  if (first == nullptr) {
+    c.out.emplace_back(c.state.needs_program ? action::kOwnCore : action::kLessonReturn);
     return;
   }
   c.state.page = Page::kProgram;
