@@ -217,18 +217,18 @@ class OnlyInChromium(Case):
     setUpClass = InChromium.__dict__["setUpClass"]
 
     def test_progress_and_settings_outlive_the_port(self):
-        t = self.terminal("lesson", "play", "1", XDG_STATE_HOME=str(SCRATCH / "ana"))
+        t = self.terminal("lesson", "play", "11", XDG_STATE_HOME=str(SCRATCH / "ana"))
         self.user.open(t.address)
         self.user.click("lesson.next")
         self.user.click("lesson.choice:2")
         self.user.press("a")
         until((SCRATCH / "ana/raftarium/page-settings.txt").exists)
-        until(lambda: "01-first-election" in (SCRATCH / "ana/raftarium/learning.jsonl").read_text())
+        until(lambda: "11-what-the-disk-keeps" in (SCRATCH / "ana/raftarium/learning.jsonl").read_text())
         subprocess.run([COMMAND, "lesson", "hand-in", "--name", "Ana", "ana.json"], cwd=t.folder, check=True, capture_output=True,
                        env={**os.environ, "XDG_STATE_HOME": str(SCRATCH / "ana")})
-        self.assertIn("01-first-election", (t.folder / "ana.json").read_text())
+        self.assertIn("11-what-the-disk-keeps", (t.folder / "ana.json").read_text())
         self.user.open(self.terminal(XDG_STATE_HOME=str(SCRATCH / "ana")).address)
-        self.assertIn("01-first-election", self.user.get("page.kept('learning')"))
+        self.assertIn("11-what-the-disk-keeps", self.user.get("page.kept('learning')"))
         # What is handed on must not hold the secret or the progress.
         self.assertEqual(self.user.get("[page.sharedAddress(), came.includes('id=\"terminal\">{'), came.includes(location.pathname)]"),
                          ["", False, False])

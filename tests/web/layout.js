@@ -57,10 +57,17 @@ const look = async () => {
   await drawn();
   lookAtPicture('start');
   for (const [number, section] of document.querySelectorAll('.lesson article > section').entries()) {
+    // A beat's task must be done before Next goes on.
+    for (let presses = 0; document.querySelector('.turns') && !section.matches('.playing') && presses < 9; ++presses) {
+      every(':is(#turn .primary, .playing [data-act^="do "]):not([aria-disabled])').pop()?.click();
+      await drawn();
+    }
+    if (section.getClientRects().length === 0) faults.add(`section ${number} cannot be reached`);
     scrollBy(0, section.getBoundingClientRect().top - 0.6 * innerHeight);
     await drawn();
     lookAtPicture(`section ${number}`);
     lookAtQuestion(section);
+    if (document.querySelector('.turns')) lookAtText();
     section.querySelector('.skip button')?.click();
     await drawn();
   }

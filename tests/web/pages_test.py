@@ -20,6 +20,18 @@ from hosting import ASKED, ONE_FILE, PAGES, PICTURES, SERVER, run_program
 from listener import Listener
 
 LESSON, PUZZLE = SERVER + "/lessons/01-first-election.html", SERVER + "/puzzles/01-polite-voter.html"
+# It has no beats, so its page scrolls. Its second and fifth step have questions.
+SCROLLING = "11-what-the-disk-keeps"
+SCROLLING_LESSON = f"{SERVER}/lessons/{SCROLLING}.html"
+# Goes through the beats until the expression is true. It skips each question, and does each task.
+TURN = """const ways = ['#turn .primary', '.playing .skip button', '.playing [data-act^="do "]'].map((one) => one + ':not([aria-disabled])');
+    const turn = () => {
+      if (%s) return done(true);
+      const way = ways.map((one) => document.querySelector(one)).find(Boolean);
+      way?.click();
+      way ? requestAnimationFrame(() => requestAnimationFrame(turn)) : done(false);
+    };
+    turn();"""
 FIND = """const find = (text) => [...document.querySelectorAll('#page :is(button, a, summary)')].find((one) =>
     (one.getAttribute('aria-label') ?? one.textContent).includes(text) && one.getClientRects().length > 0);"""
 # Where the element is, whether a press in its middle would reach it, and between which heights a finger scrolls it.
@@ -117,9 +129,9 @@ class Visit(unittest.TestCase):
                 return
         self.fail(f"{text} cannot be reached by keys")
 
-    def option(self, question: int, right: bool = True) -> str:
-        """The letter and the words of the right option in lesson 1, or of a wrong one."""
-        place = right_options("01-first-election")[question]
+    def option(self, question: int, right: bool = True, lesson: str = "01-first-election") -> str:
+        """The letter and the words of the right option, or of a wrong one."""
+        place = right_options(lesson)[question]
         act = f"answer {question} {place if right else int(place == 0)}"
         return str(self.user.get("document.querySelector(`[data-act='${arguments[0]}']`).textContent", act))
 
@@ -132,7 +144,15 @@ class Visit(unittest.TestCase):
         self.cdp("Emulation.setEmulatedMedia", features=[{"name": "prefers-reduced-motion", "value": "reduce"}])
         self.addCleanup(self.cdp, "Emulation.setEmulatedMedia", features=[])
 
+    def read_on_to(self, text: str) -> None:
+        """Turns the beats until a button or a link with this text is there."""
+        self.assertTrue(self.user.run(FIND + TURN % "find(arguments[0])", text), text)
+        # An earlier press on the same place would be a double tap.
+        time.sleep(0.3)
+
     def skip_questions(self) -> None:
+        if self.user.get("document.querySelector('.turns') !== null"):
+            self.read_on_to("Next lesson")
         while self.user.get("document.querySelector('.veiled') !== null"):
             self.use("Skip")
 
@@ -148,24 +168,26 @@ class InChromium(Visit):
         self.show("lesson-opening")
         self.use(f"Crash {FIRST}")
         self.sees("#sentence", f"leads term 2. {FIRST} is down.")
+        self.use("Next")
+        self.read_on_to(self.option(0))
         self.use(self.option(0, right=False))
-        self.sees("#why-0", "Not quite.")
-        self.sees("#why-0", "The right answer: " + self.option(0)[1:])
-        self.sees(".mistaken", self.option(0, right=False)[1:])
+        self.sees("#why-0", "Not quite. Try again.")
         self.show("lesson-wrong")
         self.use(self.option(0))
         self.sees("#why-0", "Right.")
+        self.read_on_to(self.option(1))
         self.use(self.option(1))
+        self.read_on_to("Deliver the answer of n2 to n3")
         self.use("Deliver the answer of n2 to n3")
-        self.sees("#why-1", "with the button below")
         self.show("lesson-task")
         self.use("Deliver the answer of n5 to n3")
-        self.sees("#why-1", "Right.")
-        self.assertEqual(self.user.state()["nodes"][2]["role"], "leader")
+        self.user.wait("raftarium.state().nodes[2].role === 'leader'")
+        self.read_on_to(self.option(2))
         self.use(self.option(2))
         self.sees("#why-2", "Right.")
         self.show("lesson-answered")
         self.assertEqual(self.user.get(CHOSEN), 3)
+        self.read_on_to("Next lesson")
         self.use("Next lesson")
         self.sees("h1", "Two at once")
         self.user.open(SERVER + "/lessons/index.html")
@@ -255,19 +277,46 @@ class InFirefox(InChromium):
 
 class Pages(Visit):
     def test_scrolling_over_options_answers_nothing_and_a_reload_keeps_answers(self) -> None:
-        self.visit(LESSON, "touch", (390, 664))
+        self.visit(SCROLLING_LESSON, "touch", (390, 664))
         self.user.get("(document.querySelector('.answer').scrollIntoView({block: 'end'}), true)")
         place, before = self.user.run(PLACE, "A" + self.user.get("document.querySelector('.answer span').textContent")), self.user.get("scrollY")
         self.user.swipe((place["x"], place["y"]), (place["x"], place["y"] - 150))
         self.assertGreater(self.user.get("scrollY"), before)
         self.assertEqual(self.user.get(CHOSEN), 0)
-        self.use(self.option(0))
+        self.use(self.option(0, lesson=SCROLLING))
         self.sees("#why-0", "Right.")
         self.user.browser.call("refresh", {})
         self.sees("#why-0", "Right.")
+        # Another tab has only the stored progress.
+        self.user.browser.call("navigate", {"url": SERVER + "/previews/start.png"})
+        self.user.get("(sessionStorage.clear(), true)")
+        self.user.open(SCROLLING_LESSON)
+        self.sees("#why-0", "Right.")
         self.user.open(SERVER + "/index.html?play")
-        self.use("Go on with lesson 1, step")
-        self.user.wait("location.pathname.includes('first-election') && scrollY > 500")
+        self.use("Go on with lesson 11, step")
+        self.user.wait("location.pathname.includes('what-the-disk-keeps') && scrollY > 500")
+
+    def test_a_phone_turns_the_beats_and_comes_back_to_one(self) -> None:
+        self.reduce_motion()
+        self.visit(SERVER + "/lessons/00-what-raft-is-for.html", "touch", (390, 664))
+        self.assertTrue(self.is_in_sight("#turn .primary"))
+        self.show("beat")
+        place, now = self.user.run(PLACE, "Next"), time.time()
+        for count, stamp in ((1, now), (2, now + 0.1)):
+            for kind in ("mousePressed", "mouseReleased"):
+                self.cdp("Input.dispatchMouseEvent", type=kind, x=place["x"], y=place["y"], button="left", clickCount=count, timestamp=stamp)
+            self.user.rest()
+        self.sees("article", "look only at n1")
+        self.assertNotIn("Each circle", self.user.get("document.body.innerText"))
+        self.user.browser.call("refresh", {})
+        self.sees("article", "look only at n1")
+
+    def test_the_site_remembers_chinese(self) -> None:
+        self.visit(LESSON)
+        self.use("中文")
+        self.sees("h1", "第一次选举")
+        self.user.browser.call("navigate", {"url": SERVER + "/"})
+        self.user.wait("document.querySelector('.live') !== null && document.documentElement.lang.startsWith('zh')", seconds=20)
 
     def test_a_double_click_makes_one_move(self) -> None:
         for seconds_between, score in ((0.1, "2 moves"), (0.4, "3 moves")):
@@ -288,11 +337,13 @@ class Pages(Visit):
             for stage, (button, effect) in enumerate((("Write x=1", "done"), ("Crash n1", "client waits"),
                                                       ("Cut off n1", "n3"), ("Restore all links", "x=3"), ("Crash n2", ""),
                                                       ("Write x=4", "done"))):
+                self.read_on_to(button)
                 self.use(button)
                 self.user.wait("document.getElementById('share').value === '1000'")
                 self.user.wait("document.getElementById('picture').textContent.includes(arguments[0])", effect, seconds=20)
                 self.show(f"front-door-{stage}")
             self.assertEqual([node["kv"] for node in self.user.state()["nodes"] if node["status"] == "up"], [{"x": "4"}] * 2)
+            self.read_on_to("Next lesson")
             for way in ("Next lesson: First election", "Puzzles", "Download the program"):
                 self.sees("footer", way)
             self.use("Try it")
@@ -301,7 +352,7 @@ class Pages(Visit):
             self.assertEqual(self.user.get("location.pathname"), "/index.html")
 
     def test_nothing_after_an_open_question_can_be_read_unless_it_is_skipped(self) -> None:
-        self.visit(LESSON)
+        self.visit(SCROLLING_LESSON)
         self.sees("article", "Skip the question")
         heading = self.user.get("document.querySelector('#step-4 h2').textContent")
         for later in (heading, "Next lesson"):
@@ -309,7 +360,7 @@ class Pages(Visit):
         self.use("Skip the question")
         self.sees("article", heading)
         self.assertEqual(self.user.get("document.activeElement.id"), "step-3", "a screen reader goes on there")
-        self.visit(LESSON + "#step-5")
+        self.visit(SCROLLING_LESSON + "#step-5")
         self.sees("article", heading)
 
     def test_on_a_phone_nothing_overlaps_leaves_the_screen_or_is_out_of_reach(self) -> None:
@@ -326,15 +377,18 @@ class Pages(Visit):
                 self.assertEqual(self.user.run(script), [])
 
     def test_a_screen_reader_gets_the_lesson(self) -> None:
+        def expect_in_tree(*nodes: tuple[str, str]) -> None:
+            tree = [(node["role"]["value"], node["name"]["value"]) for node in self.cdp("Accessibility.getFullAXTree")["nodes"] if not node["ignored"]]
+            for node in nodes:
+                self.assertIn(node, tree)
+
         self.visit(LESSON + "#step-4")
-        self.user.get("(scrollTo(0, 0), true)")
+        self.sees("article", "We hold the four answers")
+        expect_in_tree(("heading", self.user.get("document.querySelector('#step-4 h2').textContent")), ("button", self.option(1)[1:]),
+                       ("group", self.user.get("document.querySelector('#step-4 legend').textContent")), ("list", "What the picture shows"))
+        self.visit(LESSON)
         self.sees("#sentence", f"{FIRST} leads term 1.")
-        tree = [(node["role"]["value"], node["name"]["value"]) for node in self.cdp("Accessibility.getFullAXTree")["nodes"] if not node["ignored"]]
-        for node in (("heading", self.user.get("document.querySelector('#step-4 h2').textContent")),
-                     ("group", self.user.get("document.querySelector('#step-4 legend').textContent")),
-                     ("button", self.option(1)[1:]), ("button", f"Crash {FIRST}"), ("button", "Play this part again"), ("slider", "Time"),
-                     ("StaticText", f"{FIRST} leads term 1."), ("StaticText", "election timeout")):
-            self.assertIn(node, tree)
+        expect_in_tree(("button", f"Crash {FIRST}"), ("button", "Play this part again"), ("slider", "Time"), ("StaticText", f"{FIRST} leads term 1."))
         self.assertEqual(self.user.get("document.getElementById('said').textContent"), "")
         self.use(f"Crash {FIRST}")
         self.user.wait("document.querySelector('#said[role=status]').textContent.includes('leads term 2')")
@@ -444,8 +498,7 @@ class Pages(Visit):
         run_program("export", str(source), "--article", str(page))
         self.visit(page.as_uri())
         self.assertEqual(self.user.get("document.title"), "<My> Two at once")
-        while not self.user.get("document.querySelector('.slider').offsetHeight"):
-            self.use("Skip the question")
+        self.assertTrue(self.user.run(TURN % "document.querySelector('.slider').offsetHeight"))
         chosen = "document.querySelector('.slider p.chosen').innerText"
         before = self.user.get(chosen)
         self.user.get("(document.querySelector('.slider input').focus(), true)")
@@ -480,14 +533,20 @@ class Pages(Visit):
         self.assertTrue(self.is_in_sight("#go-on b"))
         self.assertEqual(*self.user.get("['scrollHeight', 'clientHeight'].map((name) => document.getElementById('go-on')[name])"))
         self.user.choose_file(str(Path("LICENSE").resolve()))
-        self.sees("#kept", "not a file with progress")
+        self.sees("#kept", "This file has no progress, or")
+        (self.folder / "cut.jsonl").write_bytes(saved.read_bytes()[:-9])
+        self.user.get("(document.getElementById('kept').textContent = '', true)")
+        self.user.choose_file(str(self.folder / "cut.jsonl"))
+        self.sees("#kept", "This file has no progress, or")
         self.user.choose_file(str(saved))
         self.sees("#go-on", "Go on with lesson 3")
         self.user.get("(document.getElementById('search').focus(), true)")
-        self.user.type("loses patience")
-        found = self.user.get("[...document.querySelectorAll('.card:not([hidden])')].map((card) => card.dataset.name)")
-        self.assertTrue("01-first-election" in found and len(found) < 20, found)
-        self.user.press("Escape")
+        for question, first in (("may a node vote twice?", ["01-first-election.html#step-3"]), ("byzantine", ["00-what-raft-is-for.html#step-6"]),
+                                ("lost patience", ["01-first-election.html"]), ("bake bread", [])):
+            self.user.type(question)
+            found = self.user.get("[...document.querySelectorAll('.card:not([hidden])')].map((card) => card.href.split('/').pop())")
+            self.assertEqual(found[:1], first)
+            self.user.press("Escape")
         self.assertEqual(self.user.get("document.querySelectorAll('.card[hidden]').length"), 0)
 
     def test_a_lesson_does_not_load_the_window(self) -> None:
@@ -525,10 +584,11 @@ class WithoutSight(Visit):
         self.visit(f"{SERVER}/{page}.html", "keys", (1366, 680))
         return Listener(self.user)
 
-    def do_lesson(self, lesson: str) -> tuple[Listener, list[str]]:
-        """Answers each question and does each task. Also returns what the picture was said to show before each."""
+    def do_lesson(self, lesson: str) -> tuple[str, list[str]]:
+        """Answers each question and does each task. Returns all that was said, and what the picture was said to show before each."""
         student, rights, pictures = self.listen("lessons/" + lesson), right_options(lesson), []
         asked: list[str] = []
+        said = statuses = ""
         while not (focus := student.tab_to(lambda one: one.is_in("article"))).name.startswith("Next lesson"):
             question = next((name for role, name in focus.within if role == "group"), "")
             if "pressed" in focus.states and question not in asked:
@@ -537,43 +597,49 @@ class WithoutSight(Visit):
                     student.press("ArrowDown")
                 self.assertEqual(student.press("Enter").states["pressed"], "true")
                 asked.append(question)
-            elif focus.role == "button" and "pressed" not in focus.states:
+            elif focus.name == "Next":
+                said, statuses = said + student.text(), statuses + student.text("status")
+                student.press("Enter")
+            elif focus.role == "button" and "pressed" not in focus.states and focus.name != "Back":
                 self.assertNotIn("Skip", focus.name)
                 pictures.append(student.picture_before_focus())
-                self.assertTrue(any(student.press("Enter").name == "Start again" for _ in range(8)), focus.name)
+                self.assertTrue(any(student.press("Enter").name in ("Start again", "Next") for _ in range(8)), focus.name)
+                if student.focus().name == "Next":
+                    student.press("Shift+Tab")
             elif focus.name.startswith("Look inside"):
                 student.press("Enter")
-        self.assertEqual((len(asked), student.text("status").count("Right.")), (len(rights), len(rights)))
-        return student, pictures
+        self.assertEqual(len(asked), len(rights))
+        self.assertGreaterEqual(statuses.count("Right."), len(rights))
+        return said + student.text(), pictures
 
     def test_lesson_0(self) -> None:
-        student, pictures = self.do_lesson("00-what-raft-is-for")
+        said, pictures = self.do_lesson("00-what-raft-is-for")
         for words in ("n1 wears a crown. Its store: x=1.", "n3 is running. Its store: x=3.", "x=2: client waits."):
             self.assertIn(words, pictures[3])
-        self.assertIn("get x: client waits.", student.text())
-        self.assertIn("x=4: done.", student.text("status"))
+        self.assertIn("get x: client waits.", said)
+        self.assertIn("x=4: done.", said)
 
     def test_lesson_1(self) -> None:
-        student, pictures = self.do_lesson("01-first-election")
+        _, pictures = self.do_lesson("01-first-election")
         self.assertIn(f"{FIRST} leads term 1.", pictures[0])
         self.assertEqual(pictures[1].count("Its timer is at"), 5)
         self.assertIn("On its way from n2 to n3: “yes”.", pictures[2])
 
     def test_lesson_10(self) -> None:
-        student, pictures = self.do_lesson("10-figure-8")
+        said, pictures = self.do_lesson("10-figure-8")
         self.assertIn("n5 is down. Entry 1 of term 1, a=1: stored. Entry 2 of term 3, w=1: stored.", pictures[0])
         self.assertEqual(pictures[0].count("Entry 2 of term 2, x=1: stored."), 3)
-        self.assertIn("Is the majority's last entry of this term? Then commit it.", student.text())
+        self.assertIn("Is the majority's last entry of this term? Then commit it.", said)
 
     def test_arrows_only_move_and_space_answers(self) -> None:
-        student = self.listen("lessons/01-first-election")
+        student = self.listen("lessons/" + SCROLLING)
         first = student.tab_to(lambda one: "pressed" in one.states)
         names = [first.name, student.press("ArrowDown").name, student.press("ArrowDown").name]
         self.assertEqual((len(set(names)), student.press("ArrowUp").name), (3, names[1]))
         self.assertEqual({one.states["pressed"] for one in student.tree() if "pressed" in one.states}, {"false"})
         self.assertIn("Choose one.", student.text("status"))
         student.press(" ")
-        student.waits_for("Right." if right_options("01-first-election")[0] == 1 else "Not quite.", "status")
+        student.waits_for("Right." if right_options(SCROLLING)[0] == 1 else "Not quite.", "status")
 
     def test_practice(self) -> None:
         student = self.listen("practice")

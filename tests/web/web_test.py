@@ -98,31 +98,25 @@ class Cases(SlideCases):
         self.line("heal")
         assert user.state()["tick"] > tick
         user.press("F2")
-        user.wait("Object.keys(raftarium.places()).some((name) => name.startsWith('lesson'))")
+        user.wait("Object.keys(raftarium.places()).some((name) => name.startsWith('course.lesson:'))")
 
-    def press_in_lesson(self, name: str) -> None:
-        """Waits until the step has played, and scrolls down where the pane is too low for the button."""
-        user = self.user
-        before = None
-        while before != (now := (user.state()["tick"], user.state()["event"])):
-            before = now
-            user.rest(90)
-        for _ in range(20):
-            if name in user.get("raftarium.places()"):
-                return user.click(name)
-            user.scroll("lesson.next", above=200, by=300)
-        raise AssertionError(f"there is no {name}")
+    def click_through_lesson_until(self, holds: str) -> None:
+        """A wrong answer gets another try, and Next first ends a movement."""
+        for _ in range(60):
+            for name in ("choice:2", "choice:3", "move:1", "move:2", "next"):
+                if self.user.get(holds):
+                    return
+                if "lesson." + name in self.user.get("raftarium.places()"):
+                    self.user.click("lesson." + name)
+                    self.user.rest(20)  # an earlier click would count as a double click
+        raise AssertionError(f"never: {holds}")
 
     def test_first_lesson(self) -> None:
         self.start("?lesson=1")
-        for name in ("next", "choice:2", "next", "next", "choice:2", "move:1", "move:2"):
-            self.press_in_lesson("lesson." + name)
-        self.user.wait("raftarium.state().nodes[2].role === 'leader'")
+        self.click_through_lesson_until("raftarium.state().nodes[2].role === 'leader'")
         self.show("lesson")
-        for name in ("next", "next", "choice:3"):
-            self.press_in_lesson("lesson." + name)
-        self.user.wait("raftarium.state().nodes[0].term === 2")
-        self.press_in_lesson("lesson.next")
+        self.click_through_lesson_until("'lesson.inside' in raftarium.places()")
+        assert self.user.state()["nodes"][0]["term"] == 2
         self.show("lesson-end")
 
     def test_save_reload_and_open(self) -> None:
@@ -727,7 +721,7 @@ class Manners(unittest.TestCase):
         user = self.user
         user.resize(1024, 560)
         self.addCleanup(user.resize, 1440, 844)
-        user.open(SERVER + "/index.html?lesson=1")
+        user.open(SERVER + "/index.html?lesson=11")
         user.click("lesson.next")
         x, y, _, _ = user.get("raftarium.places()['lesson.next']")
         for _ in range(20):

@@ -65,19 +65,24 @@ let lender = null;
  */
 const keepingFocus = (change) => {
   const focused = /** @type {HTMLElement} */ (document.activeElement), holder = focused.parentElement;
-  const [borrower] = all('[data-focus]');
+  const [borrower] = all('[data-focus]'), [left] = all('section.playing');
   change();
-  const [now] = all('[data-focus]');
-  if (now && now !== borrower) {
+  const [now] = all('[data-focus]'), [entered] = all('section.playing');
+  if (holder?.id === 'turn' && entered !== left) {
+    // A screen reader goes on with the new beat.
+    entered.tabIndex = -1;
+    entered.focus({ preventScroll: true });
+  } else if (now && now !== borrower) {
     if (!borrower) lender = focused;
     now.focus({ preventScroll: true });
     now.closest('.scrolls')?.scrollTo(0, 0);
-  } else if (!focused.isConnected && holder?.matches('.skip')) {
+  } else if (!focused.isConnected && holder?.matches('#page:not(.turns) .skip')) {
     const next = /** @type {HTMLElement} */ (holder.closest('section')?.nextElementSibling);
     next.tabIndex = -1;
     next.focus({ preventScroll: true });
   } else if (!focused.isConnected) {
-    const buttons = [...(lender && borrower ? [lender] : []), ...all('button', holder ?? document), ...all('#page main button')];
+    const buttons = [...(lender && borrower ? [lender] : []), ...all('button', holder ?? document), ...all('#turn .primary'),
+      ...all('#page main button')];
     buttons.find((one) => one.isConnected && one.getClientRects().length > 0)?.focus({ preventScroll: true });
   }
 };
