@@ -101,7 +101,7 @@ class Rules(unittest.TestCase):
                     self.assertRegex(text[asked:], answer)
 
     def test_lesson_0_needs_the_voting_rule_for_a_new_leaders_writes(self):
-        for language, claim in zip(LANGUAGES, (r"Nobody votes for a node that is behind, so no .done. write is lost", r"不会投票给比自己落后.*所以.已完成.的写入不会丢")):
+        for language, claim in zip(LANGUAGES, (r"No node votes for one that is behind it, so no .done. write is lost", r"不会投票给比自己落后.*所以.已完成.的写入不会丢")):
             self.assertRegex(text_of("lessons", 0, language), claim)
 
     def test_no_slide_concludes_from_a_majority_alone_that_an_entry_survives(self):
