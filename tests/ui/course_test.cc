@@ -216,13 +216,22 @@ TEST_F(Course, EachKeyIdeaIsDrawn) {
                                             {2U, 2U, "faster"},
                                             {3U, 3U, "copies n1 knows of"},
                                             {3U, 4U, "copies n1 knows of"},
-                                            {3U, 6U, "“done” comes"},
-                                            {9U, 2U, "term"}}) {
+                                            {3U, 6U, "“done” comes"}}) {
     SCOPED_TRACE(words);
     open_lesson(number, step);
     go_on_until([&] { return picture_text().contains(words) || walk().step() == step; });
     EXPECT_EQ(walk().step() + 1, step);
   }
+}
+
+TEST_F(Course, ABeatCanPointAtADecision) {
+  open_lesson(9, 2);
+  EXPECT_THAT(guide().picture().content().reasons, testing::IsEmpty());
+  click("lesson.show");
+  click("lesson.next");
+  ASSERT_EQ(guide().picture().content().reasons.size(), 1U);
+  EXPECT_TRUE(guide().picture().content().reasons.front().refuses);
+  EXPECT_EQ(guide().picture().content().highlights.size(), 3U) << "the three last entries";
 }
 
 TEST_F(Course, ASliderChangesTheBigPicture) {
