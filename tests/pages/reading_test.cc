@@ -422,6 +422,18 @@ TEST(Solving, APuzzleHidesItsMistakeUntilItIsSolvedAndComesBackAfterAReload) {
   EXPECT_EQ(again.memory.best("01-polite-voter"), 3U);
 }
 
+// A puzzle's client never gives up, and the number that stands for that is nobody's business.
+TEST(Solving, AWaitingClientShowsNoCountdown) {
+  for (const Room& room : {kPhone, kLaptop}) {
+    Reader reader(text_of("assets/puzzles/05-old-king.md"), "puzzles/05");
+    reader.room = room;
+    reader.wait(1);
+    EXPECT_NE(reader.frame.picture.find("c1"), std::string::npos);
+    EXPECT_EQ(reader.frame.picture.find("gives up"), std::string::npos);
+    EXPECT_FALSE(reader.shows("sentence", "gives up"));
+  }
+}
+
 TEST(Solving, ASavedMoveThatCrashesTheLeaderCrashesTheLeader) {
   Reader reader(
       "---\ntitle: T\ngoal: G\nminutes: 1\n---\n```task\nTry.\n```\n```puzzle\nelections "

@@ -171,6 +171,24 @@ TEST_F(Course, TheNextStartComesBackToTheBeat) {
   EXPECT_EQ(again.state().dialog.open, Dialog::kNone);
 }
 
+TEST_F(Course, TheNextStartKeepsTheAnswersForTheSummary) {
+  open_lesson(9, 2);
+  const std::size_t question = walk().asked()->index;
+  click("lesson.choice:3");
+  guide().pass_until([](const lesson::Walkthrough& walk) { return walk.step() == 2; });
+  h.frame(3);
+  Harness again(started(), 1280, 720);
+  progress::Memory& memory = again.app().part<Learning>().memory();
+  const auto place = progress::questions_of(walk().lesson())[question];
+  memory.remember_answer("09-who-may-lead", place, progress::stored_number(*place.predict, 2), true);
+  again.app().look().adopt(h.app().look().settings());
+  again.app().begin_first_start();
+  again.frame(3);
+  EXPECT_EQ(again.app().part<Guide>().lesson()->walk().score().right, 1U);
+  EXPECT_EQ(memory.learnt().lessons.at("09-who-may-lead").questions.at(place.marks).answers.size(), 1U)
+      << "it is not stored a second time";
+}
+
 TEST_F(Course, AWrongAnswerGetsItsReasonAndAnotherTry) {
   open_lesson(9, 2);
   const lesson::Predict& question = *walk().asked();

@@ -71,11 +71,37 @@ def make_a_lesson(window):
         raise Failure(f"the lesson does not hold: {checked.stdout}{checked.stderr}")
 
 
+def go_to_a_beat(window):
+    window.click("welcome.learn")
+    for _ in range(3):
+        window.wait_for_rest()
+        window.click("lesson.next")
+    window.wait_for_rest()
+    window.beat = window.dump()
+    window.process.terminate()
+    window.wait_for_end()
+
+
+def find_the_beat(window, before):
+    dump = window.wait_for("the lesson", lambda dump: "lesson.next" in dump["widgets"])
+    window.wait_for("the same moment", lambda dump: dump["state"]["event"] == before["state"]["event"] > 0)
+    if "dialog.yes" in dump["widgets"]:
+        raise Failure("it asks about recovery")
+
+
 def main(program, failures):
     with Display(1280, 800) as display:
         with scratch() as folder:
             lecturer = {"the lecturer turns the slides": turn_the_slides, "and tries an answer": answer_by_trying}
             if take_steps(Window(program, [], display, folder), lecturer, failures):
+                return 1
+        with scratch() as folder:
+            first = Window(program, [], display, folder)
+            if take_steps(first, {"the system ends a beginner's lesson": go_to_a_beat}, failures):
+                return 1
+            first.dump_file.unlink()
+            again = {"the next start comes back to it": lambda window: find_the_beat(window, first.beat)}
+            if take_steps(Window(program, [], display, folder), again, failures):
                 return 1
         with scratch() as folder:
             (Path(folder) / "lost.scenario").write_text(LOST_WRITE, encoding="utf-8")

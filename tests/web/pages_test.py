@@ -311,6 +311,33 @@ class Pages(Visit):
         self.user.browser.call("refresh", {})
         self.sees("article", "look only at n1")
 
+    def open_without_its_program(self, address: str) -> None:
+        self.visit(SERVER + "/lessons/index.html")
+        self.cdp("Network.enable")
+        self.cdp("Network.setBlockedURLs", urls=["*.wasm"])
+        self.addCleanup(self.cdp, "Network.setBlockedURLs", urls=[])
+        self.user.browser.call("navigate", {"url": address})
+
+    def test_a_cut_network_says_what_to_do(self) -> None:
+        self.open_without_its_program(LESSON)
+        self.sees("body", "Check your network, then reload this page.")
+
+    def test_scrolling_to_the_end_before_the_program_has_come_finishes_nothing(self) -> None:
+        self.visit(SERVER + "/lessons/index.html")
+        # The program arrives only when the test lets it.
+        held = self.cdp("Page.addScriptToEvaluateOnNewDocument", source="""
+            const real = fetch, gate = new Promise((open) => { window.letProgramCome = open; });
+            window.fetch = async (...all) => { if (String(all[0]).endsWith('.wasm')) await gate; return real(...all); };""")
+        self.addCleanup(self.cdp, "Page.removeScriptToEvaluateOnNewDocument", identifier=held["identifier"])
+        self.user.browser.call("navigate", {"url": SCROLLING_LESSON})
+        self.user.run("scrollTo(0, document.body.scrollHeight); requestAnimationFrame(() => requestAnimationFrame(() => done(true)));")
+        self.user.get("(letProgramCome(), true)")
+        self.user.wait("document.querySelector('.live') !== null", seconds=20)
+        self.user.rest()
+        self.user.browser.call("navigate", {"url": SERVER + "/lessons/index.html"})
+        self.user.wait("!document.getElementById('go-on').hidden")
+        self.assertEqual(self.user.get("document.querySelectorAll('.card.finished').length"), 0)
+
     def test_the_site_remembers_chinese(self) -> None:
         self.visit(LESSON)
         self.use("中文")

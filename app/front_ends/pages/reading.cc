@@ -94,18 +94,11 @@ Reading::Reading(std::unique_ptr<SectionedLesson> outline, std::string name,
 
 // A reader who comes back to an unfinished lesson finds its questions as they were left.
 void Reading::recall_stored_answers() {
-  const auto learnt = memory_.learnt().lessons.find(name_);
-  if (learnt == memory_.learnt().lessons.end() || learnt->second.finished) return;
-  for (const progress::QuestionPlace& place : progress::questions_of(outline_->lesson)) {
-    const auto stored = learnt->second.questions.find(place.marks);
-    if (stored == learnt->second.questions.end() || stored->second.answers.empty()) continue;
-    for (std::size_t choice = 0; choice < place.predict->choices.size(); ++choice) {
-      if (progress::stored_number(*place.predict, choice) != stored->second.answers.back().choice)
-        continue;
-      const bool may_try_again =
-          has_beats(outline_->lesson) && lesson::allows_another_try(*place.predict, choice);
-      (may_try_again ? tries_ : answers_)[place.predict->index] = choice;
-    }
+  const auto questions = lesson::parts_of<lesson::Predict>(outline_->lesson.steps);
+  for (const auto& [question, choice] : memory_.choices_so_far(name_, outline_->lesson)) {
+    const bool may_try_again =
+        has_beats(outline_->lesson) && lesson::allows_another_try(*questions[question], choice);
+    (may_try_again ? tries_ : answers_)[question] = choice;
   }
   for (std::size_t i = 0; i < standings_.size(); ++i) {
     const Section& section = outline_->sections[i];

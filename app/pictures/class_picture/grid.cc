@@ -16,15 +16,15 @@ constexpr float kAside = 184, kLeastLane = 190, kWidestLane = 420, kSecondInFron
 constexpr float kLaneForWords = 250, kWidestNotes = 340, kLeastLogs = 230, kUsualRadius = 37;
 
 // Long logs get at least this much before anything that the words do not speak of.
-constexpr float kFairLogs = 560, kRoomForReasons = 420;
+constexpr float kFairLogs = 560;
 constexpr float kLeastBesideNotes = 170;
 // In free play, the logs begin this far from the stage's edge, and further with two nodes in front.
 constexpr float kBeforeLogs = 317, kSecondInFreePlay = 184, kFreePlayRadius = 31, kNumberWidth = 98;
 
 // The widths that do not depend on the logs.
 struct Widths {
-  float aside = 0, nodes = 0, lane = 0, notes = 0, number = 0, store = 0, count = 0;
-  float side() const { return std::max({notes, 2 * number + store, count}); }
+  float aside = 0, nodes = 0, lane = 0, notes = 0, number = 0, store = 0, count = 0, reasons = 0;
+  float side() const { return std::max({notes, 2 * number + store, count, reasons}); }
   float sum() const { return aside + nodes + lane + side(); }
 };
 
@@ -119,7 +119,7 @@ class Gridder {
   void make_room_for_spoken(const ColumnChoice& choice) {
     const float least = std::max(kLeastLogs, choice.spoken_width());
     if (room_beside(widths_) < least) widths_.lane = std::min(widths_.lane, kLeastLane);
-    for (float* part : {&widths_.aside, &widths_.store, &widths_.notes, &widths_.number}) {
+    for (float* part : {&widths_.aside, &widths_.store, &widths_.notes, &widths_.number, &widths_.reasons}) {
       if (room_beside(widths_) < least) *part = 0;
     }
   }
@@ -182,6 +182,7 @@ class Gridder {
     Needs own = needs_of(stage_.content, Form::kRows);
     if (stage_.live) own.client_command.clear();
     widths_ = widths_for(own);
+    if (!stage_.content.reasons.empty() && !stage_.live) widths_.reasons = kRoomForReasons;
     make_room_for_logs(choice, own);
     make_room_for_spoken(choice);
     const Columns columns = choice.fit(room_beside(widths_));
@@ -279,8 +280,7 @@ class Gridder {
     if (has_lane && !is_free_play() && !kept_) {
       const float logs =
           std::max(columns.width(), wanted_logs_width(stage_.brush, stage_.needs, room));
-      const float reasons = stage_.content.reasons.empty() || stage_.live ? 0 : kRoomForReasons;
-      grid_.lane = std::min(kWidestLane, widths_.lane + std::max(0.0F, room - logs - reasons));
+      grid_.lane = std::min(kWidestLane, widths_.lane + std::max(0.0F, room - logs));
     }
     grid_.front = box_.x + grid_.aside + front_radius();
     table_.logs = box_.x + grid_.aside + grid_.lane + widths_.nodes;

@@ -10,6 +10,9 @@
 
 namespace picture {
 
+// A slide keeps this much beside the logs for the reasons of a decision.
+inline constexpr float kRoomForReasons = 380;
+
 // A lower row has no room for two tracks with words.
 inline constexpr float kLeastSplitPitch = 60;
 

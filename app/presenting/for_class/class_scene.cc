@@ -281,7 +281,7 @@ picture::Content ClassScene::cluster_at(std::size_t number, session::Session& se
   picture::Content content =
       content_of_news(stage, is_open ? news_of_event(told_run(session), event) : News{}, subject);
   add_shown_values(stage.view(), subject, content);
-  if (shows_value(goal.cue.focus, "no-badge")) content.changes = {};
+  if (!goal.cue.names_changes) content.changes = {};
   if (shows_value(goal.cue.focus, "nodes")) content.highlighted_nodes = subject.pointed.nodes;
   if (subject.form != Form::kRing && !subject.only_terms)
     name_entries(stage.view(), goal.cue.text, content);

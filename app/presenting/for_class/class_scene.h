@@ -21,6 +21,7 @@ struct Cue {
   bool answers = false;               // it is the answer to the cue before it
   std::size_t slide = 0, slides = 1;  // see story::Scene
   std::uint64_t news_after = UINT64_MAX;  // see story::Scene; only the first cue needs it
+  bool names_changes = true;  // a badge names the dialect and the settings that are not the usual
 };
 
 class ClassScene {

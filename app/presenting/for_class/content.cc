@@ -100,7 +100,8 @@ std::optional<std::string> newest_key(const sim::ClusterView& view) {
 
 std::string value_of(const sim::NodeView& node, const std::optional<std::string>& key) {
   if (node.unknown.store) return "?";
-  if (node.rows->empty()) return words::tr("empty");
+  // The memory of a node that is down is gone, but "empty" would say that its data is lost.
+  if (node.rows->empty()) return node.state == sim::NodeState::kDown ? "" : words::tr("empty");
   if (!key) return "";
   const auto row = node.rows->find(*key);
   return if_short(row == node.rows->end() ? words::tr("no {1}", *key)

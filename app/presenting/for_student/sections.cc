@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "app/support/characters/line_breaks.h"
-#include "app/teaching/lesson/play.h"
+#include "app/teaching/lesson/played_parts.h"
 #include "app/teaching/lesson/verdict.h"
 
 namespace presenting {
@@ -13,15 +13,19 @@ namespace {
 using lesson::Commands;
 using lesson::Part;
 
-// Each move is a stretch.
-Status play_task(Section& section, lesson::Task task) {
-  for (std::size_t move = 0; move < task.model; ++move) {
-    for (const scenario::Statement& statement : task.moves[move].statements)
-      RAFT_TRY(section.run->execute(statement));
-    section.stretches.push_back(section.run->position());
+// Each move is a stretch. It ends where the first command of the next move was given. REQUIRES: the
+// section's run has played the task, from `from` to `to`, and stands at its end.
+void add_task(Section& section, lesson::Task task, sim::Position from, sim::Position to) {
+  const std::vector<session::RecordedCommand> all = section.run->commands();
+  auto next = std::find_if(all.begin(), all.end(),
+                           [&](const auto& one) { return one.at.events >= from.events; });
+  for (std::size_t move = 0; move + 1 < task.model; ++move) {
+    const std::vector<scenario::Statement>& given = task.moves[move].statements;
+    next += std::count_if(given.begin(), given.end(), scenario::known_command);
+    section.stretches.push_back(next->at);
   }
+  section.stretches.push_back(to);
   section.task = std::move(task);
-  return ok();
 }
 
 // A long preparation is not played: the section starts a few ticks before it rests.
@@ -46,42 +50,52 @@ Status add_opening(SectionedLesson& whole) {
        left = left.subspan(1))
     RAFT_TRY(section.run->execute(left.front()));
   section.rest = section.run->position();
-  RAFT_TRY(play_task(section, lesson::plan_task(left, nullptr, section.run->cluster())));
+  lesson::Task task = lesson::plan_task(left, nullptr, section.run->cluster());
+  for (const scenario::Statement& statement : left) RAFT_TRY(section.run->execute(statement));
+  add_task(section, std::move(task), section.rest, section.run->position());
   RAFT_TRY(skip_preparation(section));
   whole.sections.push_back(std::move(section));
   return ok();
 }
 
+// Returns the step's model answer, or else its goal. Returns null if the step has no task.
+const Part* first_of_task(const lesson::Step& step) {
+  const Commands* answer = step.by_hand();
+  for (const Part& part : step.parts) {
+    if (answer != nullptr && std::get_if<Commands>(&part) == answer) return &part;
+  }
+  return lesson::last_of_goal(step);
+}
+
 class StepReader {
  public:
-  StepReader(SectionedLesson& whole, std::size_t step)
-      : whole_(whole), number_(step), step_(whole.lesson.steps[step]), run_(*whole.run) {}
+  // `at` has the position before each part of the step, and its end.
+  StepReader(SectionedLesson& whole, std::size_t step, const std::vector<sim::Position>& at,
+             const std::optional<lesson::Task>& task)
+      : whole_(whole), number_(step), step_(whole.lesson.steps[step]), at_(at), task_(task) {}
 
-  Status read() {
+  void read() {
     begin(0);
-    std::size_t cursor = 0;
-    lesson::PartPlayer player;
-    player.meet = [&](const Part& part) {
-      take(part, cursor);
-      return true;
-    };
-    player.play = [this](const Commands& commands) { return play(commands); };
-    player.reach = [this](const lesson::Goal& goal) { return reach(goal); };
-    player.judge = [this](const lesson::Predict& question) {
-      lesson::judge(whole_.lesson, question, run_);
-    };
-    RAFT_TRY(lesson::play_parts(whole_.lesson, number_, cursor, player));
+    for (std::size_t i = 0; i < step_.parts.size(); ++i) {
+      const Part& part = step_.parts[i];
+      take(part, i);
+      if (&part == first_of_task(step_)) {
+        add_task(section_, *task_, at_[i], at_[i + 1]);
+      } else if (std::holds_alternative<Commands>(part) || &part == lesson::last_of_goal(step_)) {
+        move_on(at_[i + 1]);
+      }
+      decided_ = decided_ || &part == lesson::last_of_goal(step_);
+    }
     end(step_.parts.size());
-    return ok();
   }
 
  private:
   void begin(std::size_t part) {
     section_ = {};
-    section_.run = &run_;
+    section_.run = whole_.run.get();
     section_.step = number_;
     section_.begins_step = part == 0;
-    section_.from = section_.rest = run_.position();
+    section_.from = section_.rest = at_[part];
     section_.pointed = pointed_;
     first_ = part;
     decided_ = false;
@@ -119,33 +133,22 @@ class StepReader {
     }
   }
 
-  Result<bool> reach(const lesson::Goal& goal) {
-    if (!section_.task) RAFT_TRY(play_task(section_, lesson::plan_task(step_, run_.cluster())));
-    RAFT_TRY(lesson::reach(run_, goal));
-    section_.stretches.back() = run_.position();
-    decided_ = true;
-    return true;
-  }
-
-  Status play(const Commands& commands) {
-    if (commands.doing == lesson::Doing::kByHand)
-      return play_task(section_, lesson::plan_task(step_, run_.cluster()));
-    RAFT_TRY(lesson::play(run_, commands));
+  void move_on(const sim::Position& to) {
     if (!section_.stretches.empty()) {
-      section_.stretches.back() = run_.position();
+      section_.stretches.back() = to;
     } else if (section_.questions.empty()) {
-      section_.rest = run_.position();
+      section_.rest = to;
     } else {
-      section_.stretches.push_back(run_.position());
+      section_.stretches.push_back(to);
       decided_ = true;
     }
-    return ok();
   }
 
   SectionedLesson& whole_;
   const std::size_t number_;
   const lesson::Step& step_;
-  session::Session& run_;
+  const std::vector<sim::Position>& at_;
+  const std::optional<lesson::Task>& task_;
   Section section_;
   const lesson::Focus* pointed_ = nullptr;  // a focus lasts to the end of its step
   std::size_t first_ = 0;                   // the section's first part
@@ -178,10 +181,7 @@ Status add_scene(SectionedLesson& whole, session::Session& run, ClassScene& scen
     add_cues(section, lesson::hides_mistakes(whole.lesson, section.step), cues);
   }
   // A beginner cannot read the badge that names the run's dialect and settings.
-  for (Cue& cue : cues) {
-    if (!whole.lesson.close_ups)
-      cue.focus.items.push_back({lesson::FocusKind::kShow, {}, {}, 0, "no-badge"});
-  }
+  for (Cue& cue : cues) cue.names_changes = whole.lesson.close_ups;
   RAFT_TRY_ASSIGN(scene, ClassScene::of(run, std::move(cues)));
   return ok();
 }
@@ -211,8 +211,18 @@ Result<std::unique_ptr<SectionedLesson>> in_sections(lesson::Lesson lesson) {
   whole->run = std::make_unique<session::Session>(std::move(run));
   if (whole->lesson.opening) RAFT_TRY(add_opening(*whole));
   const std::size_t first = whole->sections.size();
-  for (std::size_t step = 0; step < whole->lesson.steps.size(); ++step)
-    RAFT_TRY(StepReader(*whole, step).read());
+  const std::vector<lesson::Step>& steps = whole->lesson.steps;
+  std::vector<std::optional<lesson::Task>> tasks(steps.size());
+  lesson::PlayWatcher watcher;
+  watcher.meet = [&](std::size_t step, std::size_t part) {
+    if (part < steps[step].parts.size() && &steps[step].parts[part] == first_of_task(steps[step]))
+      tasks[step] = lesson::plan_task(steps[step], whole->run->cluster());
+  };
+  watcher.judged = [&](const auto& asked) { lesson::judge(whole->lesson, asked, *whole->run); };
+  lesson::PlayedParts played;
+  RAFT_TRY(lesson::play_whole(whole->lesson, *whole->run, played, watcher));
+  for (std::size_t step = 0; step < steps.size(); ++step)
+    StepReader(*whole, step, played.parts[step], tasks[step]).read();
   RAFT_TRY(skip_preparation(whole->sections[first]));
   RAFT_TRY(add_scene(*whole, *whole->run, whole->scene));
   if (whole->opening_run) RAFT_TRY(add_scene(*whole, *whole->opening_run, whole->opening_scene));

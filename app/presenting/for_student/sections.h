@@ -1,4 +1,4 @@
-// Divides a lesson into sections for a student, and plays it once with its model answers. The
+// Divides the author's run of a lesson (lesson::PlayedParts) into sections for a student. The
 // lesson screen and the lesson's web page both take their pictures from it. A section is a beat, or
 // the part of a step up to the commands that decide a question or a task.
 //

@@ -11,7 +11,7 @@
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/older_rules.h"
 #include "app/teaching/lesson/walkthrough.h"
-#include "app/teaching/lesson/watched_check.h"
+#include "app/teaching/lesson/played_parts.h"
 
 namespace lesson {
 namespace {
@@ -26,13 +26,17 @@ bool has_dashes_of_table(const Text& text) {
 class Check {
  public:
   // `watcher` may be null.
-  Check(session::Session& session, const Lesson& lesson, const CheckWatcher* watcher)
+  Check(session::Session& session, const Lesson& lesson, const PlayWatcher* watcher)
       : session_(session), lesson_(lesson), watcher_(watcher), given_away_(lesson) {}
 
-  Checked run() && {
-    for (std::size_t i = 0; i < lesson_.steps.size(); ++i) {
-      if (!run(i)) break;
-    }
+  Checked run(PlayedParts& played) && {
+    const Status whole =
+        play_whole(lesson_, session_, played,
+                   {.meet = [this](std::size_t step, std::size_t part) { meet(step, part); },
+                    .played = watcher_ != nullptr ? watcher_->played : nullptr,
+                    .moved = [this] { look_for_answers(); },
+                    .judged = [this](const Predict& predict) { test_answer_key(predict); }});
+    if (!whole) out_.errors.push_back(whole.error().message);
     if (!out_.errors.empty()) look_for_older_rules();
     look_for_answers();
     std::vector<std::string>& told = covers_ ? out_.errors : out_.notes;
@@ -41,53 +45,27 @@ class Check {
   }
 
  private:
-  // Plays one step. Returns false if it fails. The check then stops, because the later steps would
-  // fail for the same reason.
-  bool run(std::size_t number) {
+  void meet(std::size_t number, std::size_t cursor) {
     const Step& step = lesson_.steps[number];
-    look_at_tables(step.wall);
-    look_at_tables(step.notes);
-    std::size_t cursor = 0;
-    PartPlayer player;
-    player.meet = [&](const Part& part) {
-      if (watcher_ != nullptr) watcher_->reached(number, cursor);
-      if (std::holds_alternative<Predict>(part)) given_away_.ask(session_, number, cursor);
-      if (const auto* slider = std::get_if<Slider>(&part); slider != nullptr && watcher_ == nullptr)
-        check_slider(*slider, out_.errors, out_.notes);
-      if (const auto* cover = std::get_if<Cover>(&part)) look_at(*cover);
-      if (const auto* prose = std::get_if<Prose>(&part)) look_at(*prose);
-      return true;
-    };
-    player.play = [&](const Commands& commands) { return play_block(step, commands); };
-    player.reach = [this](const Goal& goal) -> Result<bool> {
-      RAFT_TRY(reach(session_, goal));
-      look_for_answers();
-      return true;
-    };
-    player.judge = [this](const Predict& predict) {
-      test_answer_key(predict);
-      if (watcher_ != nullptr) watcher_->judged(predict);
-    };
-    const Status played = play_parts(lesson_, number, cursor, player);
-    if (!played) out_.errors.push_back(played.error().message);
-    if (played && watcher_ != nullptr) watcher_->reached(number, cursor);
-    return played.has_value();
+    if (cursor == 0) look_at_tables(step.wall);
+    if (cursor == 0) look_at_tables(step.notes);
+    if (watcher_ != nullptr) watcher_->meet(number, cursor);
+    if (cursor == step.parts.size()) return;
+    const Part& part = step.parts[cursor];
+    if (std::holds_alternative<Predict>(part)) given_away_.ask(session_, number, cursor);
+    if (const auto* slider = std::get_if<Slider>(&part); slider != nullptr && watcher_ == nullptr)
+      check_slider(*slider, out_.errors, out_.notes);
+    if (const auto* cover = std::get_if<Cover>(&part)) look_at(*cover);
+    if (const auto* prose = std::get_if<Prose>(&part)) look_at(*prose);
+    if (const auto* commands = std::get_if<Commands>(&part)) look_at(step, *commands);
   }
 
-  Status play_block(const Step& step, const Commands& commands) {
-    const bool by_hand = commands.doing == Doing::kByHand;
-    if (by_hand && session_.holds(step.goal()->predicate)) {
+  void look_at(const Step& step, const Commands& commands) {
+    if (commands.doing == Doing::kByHand && session_.holds(step.goal()->predicate)) {
       out_.notes.push_back(step.goal()->place.text() +
                            ": the goal holds before the student has done anything");
     }
     given_away_.act(commands);
-    for (const scenario::Statement& statement : commands.statements) {
-      const sim::Position from = session_.position();
-      RAFT_TRY(session_.execute(statement));
-      if (watcher_ != nullptr) watcher_->played(statement, from);
-    }
-    if (!by_hand) look_for_answers();
-    return ok();
   }
 
   void look_at_tables(const std::vector<Block>& blocks) {
@@ -154,7 +132,7 @@ class Check {
 
   session::Session& session_;
   const Lesson& lesson_;
-  const CheckWatcher* watcher_;
+  const PlayWatcher* watcher_;
   GivenAway given_away_;
   std::vector<std::string> shown_;  // messages about answers that are on the screen
   bool covers_ = false;             // the lesson has a `cover` block
@@ -245,15 +223,53 @@ Status reach(session::Session& session, const Goal& goal) {
                    scenario::explain(goal.predicate, session.view()).english()};
 }
 
-Checked check_watched(const Lesson& lesson, session::Session& session,
-                      const CheckWatcher& watcher) {
-  return Check(session, lesson, &watcher).run();
+Status play_whole(const Lesson& lesson, session::Session& session, PlayedParts& out,
+                  const PlayWatcher& watcher) {
+  std::size_t step = 0, cursor = 0;
+  std::vector<sim::Position> positions;
+  PartPlayer player;
+  const auto meet = [&] {
+    positions.push_back(session.position());
+    if (watcher.meet) watcher.meet(step, cursor);
+    return true;
+  };
+  player.meet = [&](const Part& /*part*/) { return meet(); };
+  player.play = [&](const Commands& commands) -> Status {
+    for (const scenario::Statement& statement : commands.statements) {
+      const sim::Position from = session.position();
+      RAFT_TRY(session.execute(statement));
+      if (watcher.played) watcher.played(statement, from);
+    }
+    if (watcher.moved && commands.doing != Doing::kByHand) watcher.moved();
+    return ok();
+  };
+  player.reach = [&](const Goal& goal) -> Result<bool> {
+    RAFT_TRY(reach(session, goal));
+    if (watcher.moved) watcher.moved();
+    return true;
+  };
+  player.judge = [&](const Predict& predict) {
+    out.judged[predict.index] = session.position();
+    if (watcher.judged) watcher.judged(predict);
+  };
+  for (; step < lesson.steps.size(); ++step, cursor = 0) {
+    RAFT_TRY(play_parts(lesson, step, cursor, player));
+    meet();
+    out.parts.push_back(std::exchange(positions, {}));
+  }
+  return ok();
+}
+
+Checked check_watched(const Lesson& lesson, session::Session& session, PlayedParts& out,
+                      const PlayWatcher& watcher) {
+  return Check(session, lesson, &watcher).run(out);
 }
 
 Checked check_run(const Lesson& lesson) {
   auto session = boot(lesson);
   if (!session) return {{session.error().message}, {}};
-  Checked checked = Check(*session, lesson, nullptr).run();
+  PlayedParts played;
+  Checked checked = Check(*session, lesson, nullptr).run(played);
   if (lesson.opening) check_opening(*lesson.opening, lesson.file, checked);
   return checked;
 }

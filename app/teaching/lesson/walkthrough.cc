@@ -217,6 +217,12 @@ void Walkthrough::answer_again(std::size_t choice) {
   open_again_.erase(predict->index);
 }
 
+void Walkthrough::recall(const std::map<std::size_t, std::size_t>& earlier) {
+  for (auto& [question, answer] : answers_) {
+    if (!answer && earlier.contains(question)) answer = earlier.at(question);
+  }
+}
+
 Status Walkthrough::pass(session::Session& session) {
   const Predict* predict = asked();
   if (!predict) return ok();

@@ -50,7 +50,6 @@ class Walkthrough {
   // Returns how many parts of the shown step are visible, including an open question or task.
   std::size_t shown_parts() const;
   Waits waits() const { return waits_; }
-  bool at_last_step() const { return step() + 1 == lesson_.steps.size(); }
   bool finished() const { return beat_ + 1 == beats_.size() && waits_ == Waits::kNothing; }
 
   const Predict* asked() const;  // null: nothing is asked
@@ -95,6 +94,8 @@ class Walkthrough {
   void try_wrong(std::size_t choice);
   // Answers the question that open_again() returns. Plays no blocks.
   void answer_again(std::size_t choice);
+  // Gives each skipped question its answer from an earlier sitting, by Predict::index.
+  void recall(const std::map<std::size_t, std::size_t>& earlier);
   // Skips the question.
   Status pass(session::Session& session);
   // These four are those of Attempt, for the open task. While the learner makes the author's moves,

@@ -82,6 +82,21 @@ void Memory::remember_answer(const std::string& lesson, const QuestionPlace& que
   remember(entry);
 }
 
+std::map<std::size_t, std::size_t> Memory::choices_so_far(const std::string& name,
+                                                          const lesson::Lesson& lesson) const {
+  std::map<std::size_t, std::size_t> choices;
+  const auto known = learnt_.lessons.find(name);
+  if (known == learnt_.lessons.end() || known->second.finished) return choices;
+  for (const QuestionPlace& place : questions_of(lesson)) {
+    const auto stored = known->second.questions.find(place.marks);
+    if (stored == known->second.questions.end() || stored->second.answers.empty()) continue;
+    if (const auto* choice = stored_choice(*place.predict, stored->second.answers.back().choice))
+      choices[place.predict->index] =
+          static_cast<std::size_t>(choice - place.predict->choices.data());
+  }
+  return choices;
+}
+
 void Memory::remember_step(const std::string& lesson, std::uint64_t step, std::uint64_t steps,
                            bool finished, const std::string& file) {
   Learnt entry;

@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <map>
 
 #include "app/teaching/progress/learnt.h"
 #include "app/teaching/progress/question.h"
@@ -39,6 +40,11 @@ class Memory {
 
   // Counts an answer to a problem of this kind, such as "elect".
   void remember_practice(std::string_view kind, std::uint64_t level, bool right);
+
+  // Returns the last option that was chosen for each question, by Predict::index. It is empty once
+  // the lesson is finished, because a learner who returns to it then starts afresh.
+  std::map<std::size_t, std::size_t> choices_so_far(const std::string& name,
+                                                    const lesson::Lesson& lesson) const;
 
   const Learnt& learnt() const { return learnt_; }
   Seconds now() const { return clock_(); }

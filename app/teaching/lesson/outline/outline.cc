@@ -52,10 +52,10 @@ class Outliner {
   Outline outline() && {
     const lesson::Lesson& lesson = played_.lesson;
     for (step_ = 0; step_ < lesson.steps.size(); ++step_) {
-      if (!step().wall.empty()) {
-        add_walls();
-      } else if (presses_ == Presses::kBeats && step().beats.size() > 1) {
+      if (plays_beats(step())) {
         add_beats();
+      } else if (!step().wall.empty()) {
+        add_walls();
       } else {
         add_step();
       }
@@ -85,6 +85,10 @@ class Outliner {
 
  private:
   const lesson::Step& step() const { return played_.lesson.steps[step_]; }
+
+  bool plays_beats(const lesson::Step& one) const {
+    return presses_ == Presses::kBeats && one.beats.size() > 1;
+  }
 
   void place(Scene& scene, std::size_t part) const {
     scene.at = played_.parts[step_][part];

@@ -59,7 +59,7 @@ struct Outline {
   std::string file{};                // of the lesson, beside which its pictures are
 };
 
-// A step with `raft wall` blocks says only those (docs/lessons.md). Any other step's scene has the
+// Here, a step with `raft wall` blocks says only those (docs/lessons.md). Any other step's scene has the
 // prose before its first question, and the moment at which that prose ends. Later prose goes with
 // the answer. Prose before and after a task gets a scene each. An answer comes before the step that
 // tells it. Trimmed steps have no scenes (trimmed_steps.h). REQUIRES: played.is_whole().
@@ -67,7 +67,7 @@ Outline outline_of(const Played& played);
 // The same with the scenes of trimmed steps, which an editor still shows.
 Outline outline_for_editing(const Played& played);
 
-// An exported page has a whole step. A projector shows a step without `raft wall` beat by beat.
+// An exported page has a whole step. A projector shows the beats of a step that has some.
 enum class Presses : std::uint8_t { kSteps, kBeats };
 
 // The part of it that a playlist shows. `first_step` counts from 0, and the other steps from 1.

@@ -7,7 +7,6 @@
 #include "app/simulation/checks/history_watch.h"
 #include "app/simulation/decisions/weight.h"
 #include "app/teaching/lesson/trims.h"
-#include "app/teaching/lesson/watched_check.h"
 
 namespace story {
 namespace {
@@ -85,18 +84,16 @@ class TickListener : public session::Listener {
 Result<Played> play(lesson::Lesson lesson, const session::DiskImages& images,
                     const std::function<void(std::uint64_t)>& on_tick) {
   RAFT_TRY_ASSIGN(session::Session booted, lesson::boot(lesson, images));
-  Played played{std::move(lesson), std::move(booted)};
+  Played played{{}, std::move(lesson), std::move(booted)};
   session::Session& session = played.session;
   session.set_about(played.lesson.title, "");
-  std::vector<sim::Position> positions;
   PlayedStatement next;
   analysis::IdleCommands idle;
   idle.see(session.view());
-  lesson::CheckWatcher watcher;
-  watcher.reached = [&](std::size_t step, std::size_t part) {
+  lesson::PlayWatcher watcher;
+  watcher.meet = [&](std::size_t step, std::size_t part) {
     const std::vector<lesson::Part>& parts = played.lesson.steps[step].parts;
-    positions.push_back(session.position());
-    if (part == parts.size()) return played.parts.push_back(std::exchange(positions, {}));
+    if (part == parts.size()) return;
     next.step = step;
     if (const auto* commands = std::get_if<lesson::Commands>(&parts[part]))
       next.doing = commands->doing;
@@ -110,12 +107,9 @@ Result<Played> play(lesson::Lesson lesson, const session::DiskImages& images,
     if (idle.see(*command, session.view()) || was_refused(*command, session))
       played.idle.insert(session.position().events);
   };
-  watcher.judged = [&](const lesson::Predict& question) {
-    played.judged[question.index] = session.position();
-  };
   TickListener ticks(on_tick);
   if (on_tick) session.set_listener(&ticks);
-  played.checked = lesson::check_watched(played.lesson, session, watcher);
+  played.checked = lesson::check_watched(played.lesson, session, played, watcher);
   session.set_listener(nullptr);
   played.end = session.position();
   played.breaches = breaches_in(session);

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "app/teaching/lesson/outline/span.h"
-#include "app/teaching/lesson/play.h"
+#include "app/teaching/lesson/played_parts.h"
 
 namespace story {
 
@@ -39,17 +39,14 @@ struct Blame {
 
 struct Plot;
 
-struct Played {
+struct Played : lesson::PlayedParts {
   lesson::Lesson lesson;
   session::Session session;
   lesson::Checked checked{};
   sim::Position end{};
   std::vector<Breach> breaches{};  // oldest first
   std::set<std::uint64_t> idle{};  // the events of the commands that have changed nothing
-  // For each step that was played to its end: the position before each part, and the end.
-  std::vector<std::vector<sim::Position>> parts{};
   std::map<std::size_t, PlayedStatement> statements{};  // by line
-  std::map<std::size_t, sim::Position> judged{};        // by Predict::index
   std::vector<Span> trimmed{};
   std::optional<Blame> blame{};        // blame_of() keeps its result here
   std::shared_ptr<const Plot> plot{};  // and plot_of() here

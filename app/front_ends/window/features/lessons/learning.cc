@@ -285,11 +285,21 @@ Status Learning::go_on() {
   const LearnerPlace place = state_.learner;
   const auto last = has_ended_in_lesson() ? NextLesson{place.lesson, "", ""} : begun();
   if (!last) return ok();
-  if (lesson::name_of(last->path) != lesson::name_of(place.lesson))
-    return open_at(last->path, last->step - 1);
-  return lead(last->path, [&place](const lesson::Walkthrough& walk) {
+  const std::string name = lesson::name_of(last->path);
+  const auto is_at_beat = [&place](const lesson::Walkthrough& walk) {
     return static_cast<int>(walk.beat()) >= place.beat || walk.beat() + 1 == walk.beats().size();
-  });
+  };
+  RAFT_TRY(name == lesson::name_of(place.lesson) ? lead(last->path, is_at_beat)
+                                                 : open_at(last->path, last->step - 1));
+  lesson::Walkthrough& walk = guide_.lesson()->walk();
+  walk.recall(memory_.choices_so_far(name, walk.lesson()));
+  // These answers are stored already, so look() must not take them for new ones.
+  seen_.path = last->path;
+  answers_.clear();
+  for (const progress::QuestionPlace& question : progress::questions_of(walk.lesson())) {
+    if (const auto choice = walk.answer_to(*question.predict)) answers_[question.marks] = *choice;
+  }
+  return ok();
 }
 
 Status Learning::lead_to(const AskedAgain& question) {
