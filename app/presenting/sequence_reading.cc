@@ -6,7 +6,7 @@
 #include <variant>
 
 #include "app/explaining/explain/causes.h"
-#include "app/explaining/trace_run/trace_facts.h"
+#include "app/addons/own_raft/trace_run/trace_facts.h"
 #include "app/pictures/desk_picture/sequence.h"
 #include "app/simulation/analysis/idle_commands.h"
 #include "app/simulation/session/session.h"

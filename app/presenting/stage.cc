@@ -4,7 +4,7 @@
 
 #include <algorithm>
 #include "app/explaining/explain/run_words.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/simulation/analysis/nodes.h"
 #include "app/simulation/analysis/stores.h"
 #include "app/simulation/scenario/parser.h"

@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/simulation/session/session.h"
 
 namespace presenting {

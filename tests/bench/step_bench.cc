@@ -6,7 +6,7 @@
 #include "app/checking/readers/trace_file.h"
 #include "app/explaining/step/account.h"
 #include "app/explaining/step/stops.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/simulation/decisions/follow.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/characters/json_writer.h"

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "app/checking/readers/trace_file.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/explaining/why/way_on.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/characters/json_writer.h"

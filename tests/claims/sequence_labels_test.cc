@@ -8,7 +8,7 @@
 #include <string>
 #include <variant>
 
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/pictures/desk_picture/sequence.h"
 #include "app/presenting/sequence_reading.h"
 #include "app/simulation/teller/labels.h"

@@ -6,7 +6,7 @@
 #include <map>
 #include <sstream>
 
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "tests/claims/runs.h"
 #include "tests/claims/traces.h"
 

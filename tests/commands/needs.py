@@ -8,7 +8,7 @@ from pathlib import Path
 from page import ROOT
 from terminal import Terminal
 
-LABS = ROOT / "app/lab/testdata"
+LABS = ROOT / "app/addons/own_raft/lab/testdata"
 TINYKV = ROOT / "tests/cores/tinykv"
 # For each need, what to copy, and their names in the reader's folder.
 STAND_INS = {

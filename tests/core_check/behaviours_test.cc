@@ -3,8 +3,8 @@
 
 #include <set>
 
-#include "app/checking/core_check/causes.h"
-#include "app/checking/core_check/play.h"
+#include "app/addons/own_raft/core_check/causes.h"
+#include "app/addons/own_raft/core_check/play.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/run_scenario.h"
 #include "tests/source_tree.h"

@@ -1,11 +1,11 @@
 // A run must be able to repeat any small case. These tests pretend that a correct answer has
 // failed.
-#include "app/checking/core_check/case_run.h"
+#include "app/addons/own_raft/core_check/case_run.h"
 
 #include <gtest/gtest.h>
 
-#include "app/checking/core_check/suite.h"
-#include "app/checking/small_cases/group.h"
+#include "app/addons/own_raft/core_check/suite.h"
+#include "app/addons/own_raft/small_cases/group.h"
 #include "app/simulation/session/own_program.h"
 #include "app/simulation/session/run_scenario.h"
 #include "tests/source_tree.h"

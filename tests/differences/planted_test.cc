@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "app/checking/core_check/play.h"
+#include "app/addons/own_raft/core_check/play.h"
 #include "tests/differences/runs.h"
 
 namespace differences_test {

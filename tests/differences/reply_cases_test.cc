@@ -1,6 +1,6 @@
 // The small cases of candidates and leaders find each kind of mistake, in the call that makes it.
-#include "app/checking/small_cases/moves.h"
-#include "app/checking/small_cases/reply_groups.h"
+#include "app/addons/own_raft/small_cases/moves.h"
+#include "app/addons/own_raft/small_cases/reply_groups.h"
 #include "tests/differences/runs.h"
 
 namespace differences_test {

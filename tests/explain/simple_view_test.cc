@@ -8,7 +8,7 @@
 #include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/row_note.h"
 #include "app/explaining/explain/run_words.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/pictures/desk_picture/leadership.h"
 #include "app/presenting/for_desk/ring.h"
 #include "app/presenting/stage.h"

@@ -1,7 +1,7 @@
 // A trace's unknown terms stay unknown in its view and in its sentences.
 #include <gtest/gtest.h>
 
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 
 namespace explain {
 namespace {

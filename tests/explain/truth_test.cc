@@ -3,7 +3,7 @@
 
 #include "app/explaining/explain/gone_entries.h"
 #include "app/explaining/explain/row_note.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/pictures/desk_picture/leadership.h"
 #include "app/pictures/desk_picture/log_cells.h"
 #include "app/pictures/scene/target.h"

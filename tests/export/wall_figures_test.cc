@@ -6,7 +6,7 @@
 #include <random>
 #include <set>
 
-#include "app/classroom/host/phone_picture.h"
+#include "app/addons/room/host/phone_picture.h"
 #include "app/export/story_film.h"
 #include "app/pictures/class_picture/exhibit.h"
 #include "app/presenting/lecture.h"

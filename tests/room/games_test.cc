@@ -3,7 +3,7 @@
 
 #include <random>
 
-#include "app/classroom/host/host.h"
+#include "app/addons/room/host/host.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/walkthrough.h"

@@ -6,9 +6,9 @@
 #include <functional>
 #include <thread>
 
-#include "app/classroom/host/host.h"
-#include "app/classroom/room/room.h"
-#include "app/classroom/room/wire.h"
+#include "app/addons/room/host/host.h"
+#include "app/addons/room/room/room.h"
+#include "app/addons/room/room/wire.h"
 #include "app/export/font_files.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/link.h"

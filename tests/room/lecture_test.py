@@ -312,7 +312,7 @@ class Commands(unittest.TestCase):
             self.assertNotIn("<b>The", room.desk()["notes"])
 
     def test_the_scripts_and_the_program_list_the_same_texts(self):
-        folder = ROOT / "app/classroom/network"
+        folder = ROOT / "app/addons/room/network"
         used = {found[2] for path in folder.glob("page/*.js") for found in re.finditer(r"""\btr\((['"])(.*?)\1""", path.read_text())}
         self.assertEqual(used, set(re.findall(r'tr_later\(\s*"(.*)"\)', (folder / "site.cc").read_text())))
 

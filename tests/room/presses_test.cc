@@ -6,7 +6,7 @@
 #include <fstream>
 
 #include "app/checking/drawn/starts.h"
-#include "app/classroom/host/phone_picture.h"
+#include "app/addons/room/host/phone_picture.h"
 #include "app/export/svg.h"
 #include "app/presenting/drawn_board.h"
 #include "app/presenting/lecture.h"

@@ -3,7 +3,7 @@
 
 #include <random>
 
-#include "app/classroom/room/routes.h"
+#include "app/addons/room/room/routes.h"
 
 namespace room {
 namespace {

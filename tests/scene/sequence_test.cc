@@ -10,7 +10,7 @@
 #include <tuple>
 #include <vector>
 
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/presenting/sequence_reading.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/lesson/cover.h"

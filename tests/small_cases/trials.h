@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "app/checking/small_cases/group.h"
+#include "app/addons/own_raft/small_cases/group.h"
 
 namespace small_cases {
 

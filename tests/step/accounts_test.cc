@@ -2,7 +2,7 @@
 #include <fstream>
 
 #include "app/explaining/step/cycle.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/simulation/models/models.h"
 #include "tests/step/runs.h"
 

@@ -14,7 +14,7 @@
 #include "app/explaining/step/findings.h"
 #include "app/explaining/step/own_calls.h"
 #include "app/explaining/step/source_folder.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/simulation/own_core/line_report.h"
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/own_program.h"

@@ -7,7 +7,7 @@
 #include "app/checking/readers/trace_file.h"
 #include "app/explaining/step/account.h"
 #include "app/explaining/step/stops.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/simulation/session/world.h"
 #include "app/simulation/teller/labels.h"
 #include "app/support/files/scratch_folder.h"

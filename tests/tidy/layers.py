@@ -130,10 +130,10 @@ LIBRARIES = [
     (re.compile(r"^(dbus/|fontconfig/|curl/|spawn\.h$|linux/|mach-o/|windows\.h$)"), "the system's own libraries", SYSTEM_CALLS),
     # Under Node.js, app/front_ends/node stands in for the system.
     (re.compile(r"^(sys/|arpa/|net(inet)?/|(unistd|fcntl|poll|netdb)\.h$)"), "POSIX", (*SYSTEM_CALLS, "app/front_ends/node", "tests")),
-    (re.compile(r"^(microhttpd|qrcodegen)"), "the network", ("app/classroom/network", "tests")),
+    (re.compile(r"^(microhttpd|qrcodegen)"), "the network", ("app/addons/room/network", "tests")),
     # These parse JSON. Everything is written with app/support/characters/json_writer.h.
     (re.compile(r"^nlohmann/"), "the JSON parser",
-     ("app/checking/drawn/text", "app/checking/readers", "app/classroom/room", "app/simulation/own_core", "app/simulation/session", "tests")),
+     ("app/checking/drawn/text", "app/checking/readers", "app/addons/room/room", "app/simulation/own_core", "app/simulation/session", "tests")),
     (re.compile(r"^re2/"), "RE2", ("app/checking/readers",)),
     (re.compile(r"^utf8"), "utfcpp", (PATH["characters"], PATH["files"])),
     (re.compile(r"^md4c"), "md4c", ("app/teaching/lesson",)),

@@ -9,12 +9,12 @@ import re
 from sources import Problem, code_only, files, read
 
 TABLE = "app/support/words/zh.txt"
-FOLDERS = ("app/explaining/explain", "app/explaining/trace_run", "app/explaining/node_page",
+FOLDERS = ("app/explaining/explain", "app/addons/own_raft/trace_run", "app/explaining/node_page",
            "app/simulation/teller/labels.cc", "app/pictures", "app/presenting/for_class", "app/presenting/for_student",
            "app/explaining/step", "app/front_ends/window",
            "app/front_ends/web", "app/front_ends/pages",
            "app/teaching/puzzle", "app/teaching/exercises", "app/export/exercise_files.cc", "app/teaching/lesson",
-           "app/classroom", "app/front_ends/desk", "app/simulation/cluster", "app/simulation/scenario",
+           "app/classroom", "app/addons/room/desk", "app/simulation/cluster", "app/simulation/scenario",
            "app/simulation/decisions")
 CALL = re.compile(r"\b(?:tr|tr_later|phrase)\(")
 # Sentences are made wherever somebody knows what to say. Why a node halts is kept as it is, and is a key.
@@ -37,7 +37,7 @@ LOOK_ALIKES = "app/support/characters/meant.cc"
 LOOK_ALIKE_NAME = re.compile(r'\{(?:0x\w+|code), "([^"]+)"')
 
 # The title and the comments of each behaviour of `core check`, which Step shows.
-BEHAVIOURS = "app/checking/core_check/scenarios"
+BEHAVIOURS = "app/addons/own_raft/core_check/scenarios"
 BEHAVIOUR_COMMENT = re.compile(r"# (?!Builds on: )(?:\d[A-Z]+: |not checked: )?(.*)")
 
 

@@ -7,7 +7,7 @@
 #include <thread>
 #include <tuple>
 
-#include "app/classroom/network/server.h"
+#include "app/addons/room/network/server.h"
 #include "app/explaining/explain/first_start.h"
 #include "app/front_ends/web/class_state.h"
 #include "app/front_ends/window/features/draw_logs/setting_up.h"

@@ -7,7 +7,7 @@
 
 #include "app/checking/readers/trace_runs.h"
 #include "app/explaining/step/lab_way.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/front_ends/window/state/run.h"
 #include "tests/ui/harness.h"
 

@@ -6,7 +6,7 @@
 #include <fstream>
 #include <set>
 
-#include "app/classroom/host/offers.h"
+#include "app/addons/room/host/offers.h"
 #include "app/front_ends/pages/node_sheet.h"
 #include "app/front_ends/pages/reading.h"
 #include "app/front_ends/window/features/lessons/guide.h"

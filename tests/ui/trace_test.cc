@@ -6,7 +6,7 @@
 #include <fstream>
 
 #include "app/checking/readers/trace_file.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/front_ends/window/features/watch/actions.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/simulation/checks/trace.h"

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/own_program.h"
 #include "tests/claims/runs.h"

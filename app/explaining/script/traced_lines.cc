@@ -3,7 +3,7 @@
 #include <string>
 
 #include "app/checking/readers/json_lines.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/simulation/scenario/text.h"
 #include "app/support/characters/shortened.h"
 #include "app/support/words/server_names.h"

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "app/checking/readers/json_lines.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 
 namespace step {
 namespace {

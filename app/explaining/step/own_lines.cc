@@ -11,7 +11,7 @@
 
 #include "app/explaining/step/own_calls.h"
 #include "app/explaining/step/own_listing.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/simulation/own_core/answer.h"
 #include "app/simulation/own_core/line_replay.h"
 #include "app/support/os/files.h"

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "app/explaining/step/hit_parts.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/simulation/decisions/decision.h"
 #include "app/simulation/scenario/impossible.h"
 #include "app/simulation/session/world.h"

@@ -10,7 +10,7 @@
 #include "app/explaining/explain/run_words.h"
 #include "app/explaining/step/parts.h"
 #include "app/explaining/step/tick_parts.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/analysis/nodes.h"
 #include "app/simulation/scenario/names.h"

@@ -3,7 +3,7 @@
 #include <filesystem>
 
 #include "app/explaining/step/parts.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/decisions/record.h"
 #include "app/support/words/tr.h"

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "app/explaining/step/hit_parts.h"
-#include "app/explaining/trace_run/trace_node.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_node.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/checks/trace_doubts.h"
 

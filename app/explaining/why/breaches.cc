@@ -6,7 +6,7 @@
 #include "app/checking/drawn/occurrence.h"
 #include "app/checking/experiment/known_faults.h"
 #include "app/checking/experiment/script.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/explaining/why/moment.h"
 #include "app/simulation/session/own_program.h"
 

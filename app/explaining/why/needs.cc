@@ -6,7 +6,7 @@
 #include <variant>
 
 #include "app/checking/experiment/same_violation.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/explaining/why/breaches.h"
 #include "app/explaining/why/moment.h"
 #include "app/simulation/checks/earlier_faults.h"

@@ -2,8 +2,8 @@
 // run.
 #pragma once
 
-#include "app/explaining/trace_run/trace_facts.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_facts.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/explaining/why/moment.h"
 
 namespace why {

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "app/checking/core_check/suite.h"
+#include "app/addons/own_raft/core_check/suite.h"
 #include "app/checking/file_kinds/output_guard.h"
 #include "app/explaining/step/own_lines.h"
 #include "app/front_ends/cli/arguments.h"

@@ -6,7 +6,7 @@
 #include "app/explaining/step/account.h"
 #include "app/explaining/step/findings.h"
 #include "app/explaining/step/stops.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/front_ends/cli/account_output.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/decisions_output.h"

@@ -3,12 +3,12 @@
 #include <cstdlib>
 #include <thread>
 
-#include "app/classroom/network/server.h"
+#include "app/addons/room/network/server.h"
 #include "app/export/font_files.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/system.h"
-#include "app/front_ends/desk/talk.h"
+#include "app/addons/room/desk/talk.h"
 #include "app/teaching/lesson/library.h"
 
 namespace cli {

@@ -5,7 +5,7 @@
 #include "app/checking/experiment/known_faults.h"
 #include "app/checking/experiment/same_course.h"
 #include "app/checking/fuzz/healing.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/explaining/why/needs.h"
 #include "app/explaining/why/run_file.h"
 #include "app/front_ends/cli/arguments.h"

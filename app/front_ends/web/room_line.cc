@@ -3,7 +3,7 @@
 
 #include <cstdlib>
 
-#include "app/classroom/host/line.h"
+#include "app/addons/room/host/line.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/support/words/tr.h"
 

@@ -1,7 +1,7 @@
 // Close-ups of chosen moments: the usual examples, covers, large clusters, own cores and traces.
 #include <gmock/gmock.h>
 
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/pictures/signs/signs.h"
 #include "app/presenting/for_class/class_scene.h"
 #include "app/presenting/for_class/content.h"

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/simulation/cluster/watchers.h"
 #include "app/simulation/scenario/names.h"
 #include "app/simulation/teller/reason.h"

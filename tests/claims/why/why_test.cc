@@ -10,7 +10,7 @@
 #include <sstream>
 
 #include "app/checking/experiment/same_course.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/explaining/why/way_on.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/session/own_program.h"

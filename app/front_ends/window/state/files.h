@@ -11,7 +11,7 @@
 #include <tuple>
 #include <vector>
 
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/front_ends/window/state/leaving.h"
 #include "app/front_ends/window/state/work.h"
 #include "app/simulation/session/folder_trouble.h"

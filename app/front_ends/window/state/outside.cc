@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "app/classroom/network/listening.h"
-#include "app/classroom/network/server.h"
+#include "app/addons/room/network/listening.h"
+#include "app/addons/room/network/server.h"
 #include "app/support/files/program_files.h"
 #include "app/support/os/desktop.h"
 

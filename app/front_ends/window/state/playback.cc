@@ -9,7 +9,7 @@
 #include "app/checking/drawn/occurrence.h"
 #include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/timer_words.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/puzzle_run.h"

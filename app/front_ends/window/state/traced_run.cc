@@ -3,7 +3,7 @@
 
 #include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/run_words.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/front_ends/window/state/run.h"
 #include "app/support/words/tr.h"
 

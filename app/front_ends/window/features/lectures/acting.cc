@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <utility>
 
-#include "app/classroom/wall/wall.h"
+#include "app/addons/room/wall/wall.h"
 #include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/lecture.h"

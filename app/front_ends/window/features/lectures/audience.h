@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "app/classroom/wall/wall.h"
+#include "app/addons/room/wall/wall.h"
 #include "app/presenting/drawn_board.h"
 
 namespace ui {

@@ -5,7 +5,7 @@
 #include <memory>
 #include <string>
 
-#include "app/classroom/host/host.h"
+#include "app/addons/room/host/host.h"
 
 namespace ui {
 

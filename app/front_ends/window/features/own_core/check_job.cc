@@ -4,7 +4,7 @@
 #include <chrono>
 #include <utility>
 
-#include "app/checking/core_check/course_of.h"
+#include "app/addons/own_raft/core_check/course_of.h"
 #include "app/simulation/session/recording.h"
 #include "app/support/words/tr.h"
 

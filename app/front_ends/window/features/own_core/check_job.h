@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "app/checking/core_check/suite.h"
+#include "app/addons/own_raft/core_check/suite.h"
 #include "app/simulation/session/child.h"
 
 namespace ui {

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "app/checking/core_check/suite.h"
+#include "app/addons/own_raft/core_check/suite.h"
 #include "app/front_ends/window/features/step/editor/script_pane.h"
 #include "app/front_ends/window/features/step/verdict.h"
 #include "app/front_ends/window/features/watch/pages/pane.h"

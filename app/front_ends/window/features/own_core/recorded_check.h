@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "app/checking/core_check/suite.h"
+#include "app/addons/own_raft/core_check/suite.h"
 
 namespace ui {
 

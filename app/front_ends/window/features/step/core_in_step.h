@@ -2,7 +2,7 @@
 // part.
 #pragma once
 
-#include "app/checking/core_check/suite.h"
+#include "app/addons/own_raft/core_check/suite.h"
 #include "app/front_ends/window/features/step/verdict.h"
 #include "app/front_ends/window/features/watch/pages/pages.h"
 

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "app/explaining/step/findings.h"
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/front_ends/window/features/step/shown_tick.h"
 #include "app/front_ends/window/features/step/step_state.h"

@@ -5,7 +5,7 @@
 #include <chrono>
 #include <utility>
 
-#include "app/explaining/trace_run/trace_run.h"
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/explaining/why/needs.h"
 #include "app/explaining/why/way_on.h"
 #include "app/front_ends/window/features/watch/watch_state.h"

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "app/classroom/room/wire.h"
+#include "app/addons/room/room/wire.h"
 #include "app/front_ends/window/common/dialog_box.h"
 #include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lessons/learning.h"

@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <utility>
 
-#include "app/checking/core_check/suite.h"
+#include "app/addons/own_raft/core_check/suite.h"
 #include "app/support/words/tr.h"
 
 namespace ui::result_marks {
