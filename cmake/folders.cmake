@@ -25,7 +25,7 @@ set(joined_folders
   "app/front_ends/window/(common|shell)"
   "app/front_ends/window/features/(draw_logs|story)"
   "app/front_ends/window/features/(lectures|sharing|welcome)"
-  "app/front_ends/window/features/(lessons|own_core)"
+  "app/front_ends/window/features/lessons"
   "app/front_ends/window/features/step"
   "app/front_ends/window/features/watch/pages"
   "app/front_ends/window/features/watch"
@@ -78,7 +78,7 @@ if(TARGET ui)
     HEADERS app/front_ends/window/common/panels.h app/presenting/sight.h app/simulation/session/session.h app/teaching/lesson/walkthrough.h)
 endif()
 # These include none of those headers, and should not be compiled again when one changes.
-set(below_the_headers characters words files own interact room wall)
+set(below_the_headers characters words files own own_process interact room wall)
 # The answers are reworded often, and each of their sources compiles in a moment.
 set(most_sources_of_why 3)
 

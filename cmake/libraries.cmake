@@ -111,6 +111,13 @@ if(RAFTARIUM_UI)
     find_program(GLAD_EXECUTABLE NAMES glad glad2)
     if(NOT GLAD_EXECUTABLE)
       missing("glad 2" python3-glad)
+    else()
+      # glad 1 has the same name, but another command line. So its package is no advice.
+      execute_process(COMMAND ${GLAD_EXECUTABLE} --help OUTPUT_VARIABLE glad_help ERROR_QUIET)
+      if(glad_help MATCHES "--generator")
+        message(FATAL_ERROR "Raftarium needs glad 2, but ${GLAD_EXECUTABLE} is older. Install the package glad2 from conda-forge, and name its "
+          "program with -DGLAD_EXECUTABLE=PATH. Or use Raftarium's download, which needs no build: see docs/downloads.md.")
+      endif()
     endif()
   endif()
 endif()

@@ -26,7 +26,10 @@ endforeach()
 # are generated or have options of their own.
 function(take_sources out library path)
   get_target_property(folder ${library} SOURCE_DIR)
-  set(wanted ${folder}${path})
+  set(wanted ${PROJECT_SOURCE_DIR}/app) # an add-on may have added sources from its own folder
+  if(path)
+    set(wanted ${folder}${path})
+  endif()
   if(NOT EXISTS ${wanted})
     message(FATAL_ERROR "cmake/optimisation.cmake names ${wanted}, which does not exist")
   endif()
@@ -71,16 +74,16 @@ endfunction()
 optimise(cold COLD bench/bench.cc session/difference.cc session/disk_images.cc session/growing_recording.cc session/journal.cc
   session/link.cc session/link_file.cc session/narration.cc session/run_scenario.cc session/scenario_text.cc session/state_json.cc
   explore/interaction.cc explore/interaction_trace.cc explore/job.cc explore/question.cc explore/schedule.cc)
-optimise(cold COLD files own scenario interact small_cases core_check experiment fuzz lesson progress puzzle file_kinds own_lecture room host pages desk raftarium_cli)
+optimise(cold COLD files own own_process scenario interact small_cases core_check experiment fuzz lesson progress puzzle file_kinds own_lecture room host pages desk raftarium_cli)
 optimise(cold COLD decisions/core_rules.cc decisions/server_rules.cc decisions/world_rules.cc decisions/rule_values.cc decisions/words.cc
   decisions/follow.cc)
-optimise(simulation HOT characters sim analysis check decisions session explore bench readers/plain_json.cc readers/trace_lines.cc)
-optimise(pictures WARM words teller readers scene signs log_table desk_picture class_picture log_drawings explain trace_run node_page presenting exporter ui/widgets)
+optimise(simulation HOT characters sim analysis check trace_checks decisions session explore bench trace_readers/plain_json.cc trace_readers/trace_lines.cc)
+optimise(pictures WARM words teller readers trace_readers scene signs log_table desk_picture class_picture log_drawings explain trace_run node_page presenting exporter ui/widgets)
 optimise(window COLD ui ui_window wall)
 if(NOT RAFTARIUM_BUNDLES)
   # With the options of a group, these can use its precompiled header.
   optimise(pictures WARM drawn)
-  optimise(cold COLD why step script lesson_outline story shortening story_cards exercises exercise_files network)
+  optimise(cold COLD why step script own_explaining lesson_outline story shortening story_cards exercises exercise_files network)
 endif()
 # The linker keeps the first copy of a template that it finds, so the fastest code comes first.
 finish_groups(simulation pictures window cold)

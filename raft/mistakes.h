@@ -1,6 +1,6 @@
 // Classic mistakes in Raft, each with a switch (`mistake NAME on` in a scenario). They show what
 // goes wrong when a rule is left out. Each mistake is one branch next to the correct code, and all
-// are off by default. docs/mistakes.md says what each one breaks. A mistake never triggers an
+// are off by default. docs/reference.md says what each one breaks. A mistake never triggers an
 // assertion: it violates a property, or the node halts with a reason.
 //
 // A bug that we have mended stays as a mistake without a name, because old recordings need it.
@@ -17,7 +17,7 @@
 
 namespace raft {
 
-// The order is that of docs/mistakes.md. It is safe to change, since recordings store the names.
+// The order is safe to change, since recordings store the names.
 enum class Mistake : std::uint8_t {
   kCommitOldTermByCount,
   kVoteNotDurable,
@@ -126,6 +126,9 @@ std::string_view mistake_name(Mistake mistake);
 std::optional<Mistake> mistake_of(std::string_view name);
 // Returns one sentence that describes what a node with this mistake does wrong.
 std::string_view mistake_rule(Mistake mistake);
+// Return the checks that it violates first, and where the paper or the thesis has its rule.
+std::string_view mistake_harm(Mistake mistake);
+std::string_view mistake_source(Mistake mistake);
 
 class MistakeSet {
  public:

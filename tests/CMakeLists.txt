@@ -109,12 +109,20 @@ function(quick)
   endforeach()
 endfunction()
 
-foreach(folder os raft characters interact storage kv own sim words check lab scenario session small_cases core_check differences lesson progress puzzle fuzz paper explore drawn story choosing scene explain why claims decisions analysis class_picture step script export room pages ui stored cli commands cores fuzzers library limits npm tidy ui_smoke)
+# Many of the long tests also try a trace, an own core or a room. So a build that lacks an add-on has only the quick tests.
+set(folders os raft characters interact storage kv sim check scenario session lesson story claims step ui stored cli tidy ui_smoke)
+string(COMPARE EQUAL "${addons}" "${known_addons}" has_all_addons)
+if(has_all_addons)
+  list(APPEND folders words lab progress puzzle fuzz paper explore drawn choosing scene explain why decisions analysis class_picture script
+    export pages commands fuzzers library limits npm addons/own_raft addons/room bench)
+else()
+  list(APPEND folders absent)
+endif()
+foreach(folder ${folders})
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()
 endforeach()
-add_subdirectory(bench)
 
 get_property(programs GLOBAL PROPERTY test_programs)
 file(WRITE ${PROJECT_BINARY_DIR}/test_programs.txt "${programs}")

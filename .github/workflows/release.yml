@@ -197,6 +197,10 @@ jobs:
           path: site/downloads
       - uses: actions/upload-pages-artifact@v5
         with:
+          # Pages refuses two artifacts of one name, so a second attempt needs its own.
+          name: pages-${{ github.run_attempt }}
           path: site
       - id: deploy
         uses: actions/deploy-pages@v5
+        with:
+          artifact_name: pages-${{ github.run_attempt }}

@@ -22,7 +22,7 @@ jobs:
             parts: format shell workflows lint alone windows
           - name: tests
             parts: >-
-              'tests dev' kills 'crash points' 'kill files' 'kill runs' 'kill window'
+              'tests dev' kills 'crash points' 'kill files' 'kill runs' 'kill window' 'without add-ons'
           - name: release
             parts: package 'own core' 'python 3.9' decks lab campaign swarm schedules
           - name: browser

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "app/checking/readers/trace_file.h"
+#include "app/checking/readers/trace_write.h"
 #include "app/export/vector_clocks.h"
 #include "app/export/walk.h"
 #include "app/simulation/checks/trace.h"

@@ -1,4 +1,5 @@
 raftarium_library(presenting
+  board.cc
   PRECOMPILED app/simulation/session/session.h
   acting/overlay.cc
   acting/rewiring.cc

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "app/pictures/class_picture/picture.h"
 #include "app/teaching/lesson/lesson.h"
 
 namespace presenting {
@@ -19,5 +20,10 @@ struct Board {
   std::string lesson{};  // its name; empty if none is open
   ClassQuestion question{};
 };
+
+// Gives each option its share of the votes. Returns false, and sets nothing, if nobody has voted on
+// these options.
+bool set_shares(std::vector<picture::Option>& options, const std::vector<std::uint64_t>& votes,
+                std::optional<float> picture::Option::*share = &picture::Option::share);
 
 }  // namespace presenting

@@ -5,6 +5,7 @@
 #include <memory>
 #include <utility>
 
+#include "app/explaining/step/open_trace.h"
 #include "app/pictures/class_picture/exhibit.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/files/image.h"
@@ -195,8 +196,8 @@ Result<OpenedScene> open_recorded(const std::string& path, const session::Target
 
 Result<OpenedScene> open_traced(const std::string& path, const session::Target& start) {
   OpenedScene opened{{}, {.file = path}};
-  RAFT_TRY_ASSIGN(opened.run.trace, explain::TraceRun::open(path));
-  explain::TraceRun& trace = *opened.run.trace;
+  RAFT_TRY_ASSIGN(opened.run.trace, explain::open_trace(path));
+  explain::Trace& trace = *opened.run.trace;
   const words::ServerNumbers numbers(trace.first_server());
   // A trace knows only the milestones that it has passed.
   const std::vector<session::Milestone> all = trace.milestones();

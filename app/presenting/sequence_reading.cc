@@ -6,7 +6,7 @@
 #include <variant>
 
 #include "app/explaining/explain/causes.h"
-#include "app/addons/own_raft/trace_run/trace_facts.h"
+#include "app/explaining/explain/trace.h"
 #include "app/pictures/desk_picture/sequence.h"
 #include "app/simulation/analysis/idle_commands.h"
 #include "app/simulation/session/session.h"
@@ -45,8 +45,8 @@ std::optional<scene::SequenceCommand> sequence_command(const session::Session& s
 struct SequenceReading::State {
   scene::SequenceDiagram diagram;
   lesson::Covers covers;
-  std::uint64_t events = 0;       // how many have been read
-  explain::TraceFacts traced{2};  // a label names one entry, and only counts several
+  std::uint64_t events = 0;  // how many have been read
+  explain::Trace::FactReader traced;
 };
 
 SequenceReading::SequenceReading() = default;
@@ -74,12 +74,13 @@ scene::SequenceDiagram& SequenceReading::read(session::Session& session,
   return state_->diagram;
 }
 
-scene::SequenceDiagram& SequenceReading::read(const explain::TraceRun& trace) {
+scene::SequenceDiagram& SequenceReading::read(const explain::Trace& trace) {
   using session::MilestoneKind;
   if (!state_ || !state_->diagram.model().is_continued_by(trace.facts()))
     state_ = std::make_unique<State>();
-  state_->traced.update(trace);
-  scene::SequenceSource source{state_->traced.facts(), trace.view(),
+  // A label names one entry, and only counts several.
+  if (!state_->traced) state_->traced = trace.fact_reader(2);
+  scene::SequenceSource source{state_->traced(trace), trace.view(),
                                trace.facts().size() < session::kFactWindow, true};
   const std::uint64_t before = std::exchange(state_->events, trace.position());
   if (before != state_->events) {

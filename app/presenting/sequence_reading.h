@@ -4,7 +4,7 @@
 #include <memory>
 
 namespace explain {
-class TraceRun;
+class Trace;
 }
 namespace lesson {
 class Covers;
@@ -28,7 +28,7 @@ class SequenceReading {
 
   // The cost is proportional to the number of new facts. The result is valid until the next call.
   scene::SequenceDiagram& read(session::Session& session, const lesson::Covers& covers);
-  scene::SequenceDiagram& read(const explain::TraceRun& trace);
+  scene::SequenceDiagram& read(const explain::Trace& trace);
 
  private:
   struct State;

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 #include "app/explaining/explain/run_words.h"
-#include "app/addons/own_raft/trace_run/trace_run.h"
+#include "app/explaining/explain/trace.h"
 #include "app/simulation/analysis/nodes.h"
 #include "app/simulation/analysis/stores.h"
 #include "app/simulation/scenario/parser.h"
@@ -86,7 +86,7 @@ void Stage::show(session::Session& session, const lesson::Covers& covers, Pointe
        covers, std::move(pointed));
 }
 
-void Stage::show(const explain::TraceRun& trace) {
+void Stage::show(const explain::Trace& trace) {
   const std::uint64_t event = trace.position();
   show({trace.view(), trace.facts(), trace.milestones(), trace.report().violations, event}, {}, {});
   record_.trace = &trace;

@@ -39,7 +39,7 @@ class Stage {
   // Call before each picture. The cost is proportional to the number of new facts.
   void show(const RunNow& run, const lesson::Covers& covers, Pointed pointed);
   void show(session::Session& session, const lesson::Covers& covers = {}, Pointed pointed = {});
-  void show(const explain::TraceRun& trace);
+  void show(const explain::Trace& trace);
   // Call after a jump in time.
   void arrive();
   // Draws the election timers as they were at their last tick, until the next one.

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/addons/own_raft/trace_run/trace_run.h"
+#include "app/explaining/explain/trace.h"
 #include "app/pictures/signs/message_words.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/analysis/messages.h"

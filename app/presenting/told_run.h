@@ -7,7 +7,7 @@
 #include "app/presenting/caption.h"
 
 namespace explain {
-class TraceRun;
+class Trace;
 }
 
 namespace presenting {
@@ -22,7 +22,7 @@ inline constexpr double kHighSpeed = 4;
 // Who has the record of a run's decisions. At most one of the two is set.
 struct RecordOwner {
   const session::Session* session = nullptr;
-  const explain::TraceRun* trace = nullptr;
+  const explain::Trace* trace = nullptr;
 };
 
 struct ToldRun {

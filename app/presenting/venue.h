@@ -2,11 +2,12 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
 
-#include "app/addons/own_raft/trace_run/trace_run.h"
+#include "app/explaining/explain/trace.h"
 #include "app/simulation/session/session.h"
 
 namespace presenting {
@@ -14,7 +15,7 @@ namespace presenting {
 // The run of a scene. It has either a session or a trace.
 struct SceneRun {
   std::optional<session::Session> session{};
-  std::optional<explain::TraceRun> trace{};
+  std::unique_ptr<explain::Trace> trace{};
   std::string file{};  // empty if the lecturer only talks
 };
 
@@ -23,7 +24,7 @@ class Venue {
   virtual ~Venue() = default;
   // One of these two returns null.
   virtual session::Session* session() = 0;
-  virtual explain::TraceRun* trace() = 0;
+  virtual explain::Trace* trace() = 0;
   // Returns a number that changes whenever another run replaces the present one.
   virtual std::uint64_t runs() = 0;
   // On an error the present run stays.
@@ -34,7 +35,7 @@ class Venue {
 class OwnVenue final : public Venue {
  public:
   session::Session* session() override { return run_.session ? &*run_.session : nullptr; }
-  explain::TraceRun* trace() override { return run_.trace ? &*run_.trace : nullptr; }
+  explain::Trace* trace() override { return run_.trace.get(); }
   std::uint64_t runs() override { return runs_; }
   Status take(SceneRun run) override {
     run_ = std::move(run);

@@ -59,6 +59,7 @@ PARTS = [
     Part("kill files", 10, ["scripts/checks/kill-files", "3"], ["build dev"]),
     Part("kill runs", 20, ["scripts/checks/kill-runs", "20"], ["build dev"]),
     Part("kill window", 20, ["scripts/checks/kill-window", "5", "1"], ["build dev"]),
+    Part("without add-ons", 150, ["scripts/checks/without-addons"], ["build dev"]),
     Part("build release", 30, ["scripts/build"]),
     # It comes first, because it links its two programs side by side.
     Part("npm", 600, ["scripts/checks/npm-test"], ["build dev"], on_request=True),
@@ -67,9 +68,9 @@ PARTS = [
     Part("package", 50, ["bash", "-c", "scripts/package && lintian --allow-root --fail-on error build/package/*.deb"],
          ["build release"]),
     # Five processes of Python as the nodes' cores, with every check on.
-    Part("own core", 110, ["build/release/raftarium", "run", "tests/cores/ten_thousand_writes.scenario",
+    Part("own core", 110, ["build/release/raftarium", "run", "tests/addons/own_raft/cores/ten_thousand_writes.scenario",
                            "--core", "python3 assets/cores/raft.py", "--json"], ["build release"]),
-    Part("python 3.9", 25, ["tests/cores/oldest_python.sh", "build/release/raftarium"], ["build release"],
+    Part("python 3.9", 25, ["tests/addons/own_raft/cores/oldest_python.sh", "build/release/raftarium"], ["build release"],
          excuses=[NO_MICROMAMBA]),
     Part("decks", 30, ["scripts/checks/decks", "build/release/raftarium"], ["build release"], excuses=[NO_MICROMAMBA]),
     Part("lab", 260, ["scripts/checks/lab", "build/release/raftarium"], ["build release"], excuses=[NO_MICROMAMBA]),

@@ -72,7 +72,7 @@ PARTS = [
       for what in ("story", "headline", "sequence", "live", "tick", "why", "failure")),
     Part("false sentences", 1200, ["scripts/checks/mutants.py", "--claims"], ["build dev"]),
     Part("core mutants", 2400, ["scripts/checks/core_mutants/measure.py", "build/release/raftarium"], RELEASE),
-    Part("core styles", 4200, ["tests/cores/styles_test.py", "build/release/raftarium"], RELEASE, environment={"RAFTARIUM_THOROUGH": "1"}),
+    Part("core styles", 4200, ["tests/addons/own_raft/cores/styles_test.py", "build/release/raftarium"], RELEASE, environment={"RAFTARIUM_THOROUGH": "1"}),
     Part("newest", 1200, ["scripts/platforms/newest"], excuses=[NO_MICROMAMBA]),
     Part("bookworm", 2400, ["scripts/platforms/systems", "bookworm"], excuses=[NO_ROOT]),
     Part("trixie", 2400, ["scripts/platforms/systems", "trixie"], excuses=[NO_ROOT]),

@@ -72,6 +72,18 @@ build() {
   ninja -C "$root/build/$preset" -j "$(job_count)" "$@" >&2
 }
 
+# run_quick_tests PRESET: builds and runs them, and ends the script with their result.
+run_quick_tests() {
+  local targets
+  ensure_packages quick
+  use_system_python
+  build "$1" build.ninja
+  targets=$(python3 -B "$root/scripts/ci/quick_tests.py" "$root/build/$1" --targets)
+  # shellcheck disable=SC2086  # one word for each target
+  build "$1" $targets
+  exec python3 -B "$root/scripts/ci/quick_tests.py" "$root/build/$1" "$(core_count)"
+}
+
 # generate_headers PRESET: those that protoc and glad make, for tools that read sources without building.
 generate_headers() {
   local preset=$1

@@ -85,6 +85,7 @@ command_for() {
       case $wanted in
         *imgui*) commands+=" && scripts/setup imgui" ;;
         libstb-dev) commands+=" && scripts/setup stb" ;;
+        libqrcodegencpp-dev) commands+=" && scripts/setup qr-code-generator" ;;
         *) commands+=" && xcode-select --install" ;; # the rest comes with macOS
       esac
     fi
@@ -149,6 +150,7 @@ ensure_packages() {
     say "This system has no apt, dnf or Homebrew. The build will name the libraries that are missing."
   else
     missing=$(missing_packages "$group")
+    [[ $manager != apt || ! $missing ]] || refuse_cmake_of_apt
     fonts=$(grep -E '^fonts?-|-fonts$' <<<"$missing" || true)
     missing=$(grep -vE '^fonts?-|-fonts$' <<<"$missing" || true)
     # shellcheck disable=SC2086  # one word for each package

@@ -54,3 +54,13 @@ refuse_old_cmake() {
     die 2 "Raftarium needs CMake $(needed_cmake) or later, but $(command -v cmake) is $(found_cmake). Put a newer one from cmake.org/download on the PATH," \
       "or install micromamba, with which set-up fetches one. Or use Raftarium's download, which needs no build: see docs/downloads.md."
 }
+
+# Call before apt installs anything. Without micromamba, the CMake that apt would bring must be new enough.
+refuse_cmake_of_apt() {
+  local offered
+  if command -v cmake >/dev/null || can_fetch_tools; then return 0; fi
+  offered=$(LC_ALL=C apt-cache policy cmake 2>/dev/null | sed -n 's/^ *Candidate: \([0-9][0-9.]*\).*/\1/p' || true)
+  [[ ! $offered ]] || is_at_least "$(needed_cmake)" "$offered" ||
+    die 2 "Raftarium needs CMake $(needed_cmake) or later, but apt has only $offered. Put a newer one from cmake.org/download on the PATH," \
+      "or install micromamba, with which set-up fetches one. Or use Raftarium's download, which needs no build: see docs/downloads.md."
+}

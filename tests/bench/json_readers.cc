@@ -9,7 +9,7 @@
 #include <functional>
 #include <vector>
 
-#include "app/checking/readers/plain_json.h"
+#include "app/addons/own_raft/readers/plain_json.h"
 
 namespace {
 

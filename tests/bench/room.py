@@ -12,7 +12,7 @@ import time
 from pathlib import Path
 from typing import Any
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "room"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "addons/room"))
 from rooms import Room, until  # noqa: E402
 
 VOTING_SECONDS = 2

@@ -5,11 +5,12 @@
 #include <ctime>
 #include <thread>
 
+#include "app/addons/room/window/classroom.h"
 #include "app/front_ends/window/features/lectures/audience.h"
-#include "app/front_ends/window/features/lectures/classroom.h"
-#include "tests/room/ask_room.h"
+#include "tests/addons/room/ask_room.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
+#include "app/addons/room/window/panels.h"
 
 namespace {
 

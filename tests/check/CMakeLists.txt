@@ -1,25 +1,11 @@
 raftarium_test(check_tests
-  clock_time_test.cc
   cluster_check_test.cc
   fingerprint_test.cc
-  history_test.cc
   history_watch_test.cc
-  jepsen_history_test.cc
   linearizability_test.cc
   liveness_test.cc
-  packed_trace_test.cc
-  pattern_test.cc
-  plain_json_test.cc
-  print_rules_test.cc
   properties_test.cc
   row_versions_test.cc
   smallest_test.cc
-  trace_causes_test.cc
-  trace_holders_test.cc
-  trace_numbering_test.cc
-  trace_old_leaders_test.cc
-  trace_own_vote_test.cc
-  trace_runs_test.cc
-  trace_test.cc
   LIBS check readers sim)
 quick(check_tests)

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "app/checking/readers/history_file.h"
+#include "app/checking/readers/history_write.h"
 #include "app/simulation/checks/history_watch.h"
 #include "app/simulation/checks/linearizability.h"
 #include "raft/rng.h"

@@ -6,7 +6,7 @@
 #include <chrono>
 #include <functional>
 
-#include "app/checking/readers/history_file.h"
+#include "app/checking/readers/history_write.h"
 #include "raft/rng.h"
 
 namespace {

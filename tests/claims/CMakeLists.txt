@@ -2,6 +2,10 @@
 raftarium_test_library(claims book.cc counts.cc record.cc runs.cc traces.cc trial.cc tried_run.cc untidy.cc
   LIBS session scenario sim fuzz readers nlohmann_json::nlohmann_json source_tree)
 
+if(NOT has_all_addons)
+  return()
+endif()
+
 raftarium_test(claims_tests
   record_test.cc
   trial_test.cc

@@ -312,7 +312,7 @@ class User {
 Run run_of_seed(std::uint64_t seed, const std::string& core) { return User(seed, core).play(); }
 
 std::string planted_core(const std::string& change) {
-  return "python3 -S '" + in_source_tree("tests/cores/planted.py") + "' " + change;
+  return "python3 -S '" + in_source_tree("tests/addons/own_raft/cores/planted.py") + "' " + change;
 }
 
 Run run_of_text(const std::string& scenario, const std::string& core) {

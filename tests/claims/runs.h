@@ -19,7 +19,7 @@ struct Run {
 Run run_of_seed(std::uint64_t seed, const std::string& core = "");
 // Plays the scenario, which may violate properties. Throws std::runtime_error if a line fails.
 Run run_of_text(const std::string& scenario, const std::string& core = "");
-// Returns the command of raft.py with one of the changes in tests/cores/planted.py.
+// Returns the command of raft.py with one of the changes in tests/addons/own_raft/cores/planted.py.
 std::string planted_core(const std::string& change);
 inline constexpr std::array kPlantedChanges = {"none",
                                                "quiet-leader",

@@ -1,5 +1,5 @@
 // Step's list of a trace's faults and requests, compared with the run that wrote the trace.
-#include "app/explaining/script/traced_lines.h"
+#include "app/addons/own_raft/explaining/traced_lines.h"
 
 #include <gtest/gtest.h>
 

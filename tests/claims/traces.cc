@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "app/checking/readers/trace_file.h"
+#include "app/checking/readers/trace_write.h"
 
 namespace claims {
 namespace {

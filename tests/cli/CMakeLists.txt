@@ -1,5 +1,5 @@
-foreach(name analysis class cli core decisions disk exercises explain explore failed faults files fuzz halts hostile lesson lines logs older_rules other_logs outputs package
-        printed says story swarm texts view why wrong_files)
+foreach(name analysis class cli decisions disk exercises explain explore failed faults files fuzz halts hostile lesson lines logs older_rules outputs package
+        says story swarm texts why wrong_files)
   add_test(NAME cli.${name}
     COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py
             $<TARGET_FILE:raftarium> ${PROJECT_SOURCE_DIR}/tests/scenarios
@@ -15,4 +15,4 @@ add_test(NAME cli.kill_files
 add_test(NAME cli.kill_runs
   COMMAND ${Python3_EXECUTABLE} ${PROJECT_SOURCE_DIR}/scripts/checks/kill-runs 6
           --binary $<TARGET_FILE:raftarium>)
-quick(cli.cli cli.disk cli.explain cli.golden cli.hostile cli.lesson cli.view cli.why)
+quick(cli.cli cli.disk cli.explain cli.golden cli.hostile cli.lesson cli.why)

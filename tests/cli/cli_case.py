@@ -21,6 +21,15 @@ class Result:
         self.err = done.stderr.decode("utf-8")
 
 
+def has_addon(name):
+    return f"needs the add-on {name}" not in Result(["--help"]).out
+
+
+def with_own_raft(test):
+    """A program without that add-on has no such test."""
+    return test if has_addon("own_raft") else None
+
+
 class CliCase(unittest.TestCase):
     def setUp(self):
         self.folder = tempfile.TemporaryDirectory()

@@ -95,7 +95,7 @@ class CliTest(CliCase):
         self.assertEqual(cut.exit, 2)
         self.assertIn("the link is cut or damaged", cut.err)
 
-    # Which take long, or make what others must have made. tests/room plays the room's example on loopback.
+    # Which take long, or make what others must have made. tests/addons/room plays the room's example on loopback.
     # The example of `lab` needs a lab and a new Go; the next test plays it with a stand-in.
     LEFT_OUT = ("bench", "recover", "interact", "fuzz", "explore", "shrink", "room", "lab")
 

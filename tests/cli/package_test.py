@@ -25,9 +25,12 @@ class PackageTest(CliCase):
         self.assertEqual((result.exit, result.err), (0, ""))
         return result.out
 
-    def test_generate_knows_three_kinds(self):
-        self.check(1, "--generate expects man, bash or zsh, found 'fish'", "--generate", "fish")
-        self.check(1, "--generate expects man, bash or zsh, found ''", "--generate")
+    def test_the_reference_of_the_manual_is_up_to_date(self):
+        self.assertEqual(self.generate("reference"), (ROOT / "docs/reference.md").read_text(encoding="utf-8"), "run scripts/tools/reference")
+
+    def test_generate_knows_four_kinds(self):
+        self.check(1, "--generate expects man, bash, zsh or reference, found 'fish'", "--generate", "fish")
+        self.check(1, "--generate expects man, bash, zsh or reference, found ''", "--generate")
 
     def test_the_manual_page_has_every_command_and_no_warning(self):
         page = self.write("raftarium.1", self.generate("man"))

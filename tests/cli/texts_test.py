@@ -9,7 +9,7 @@ from pathlib import Path
 from cli_case import LEADER_CRASH, PROGRAM, CliCase
 
 ROOT = Path(__file__).resolve().parents[2]
-TRACES = os.path.join(os.path.dirname(os.path.abspath(__file__)), os.pardir, "check", "traces")
+TRACES = os.path.join(os.path.dirname(os.path.abspath(__file__)), os.pardir, "addons", "own_raft", "readers", "traces")
 
 SCENARIO = 'seed 7\nnodes 3\nuntil leader any\nput x "é 语 😀"\n\n# done\ntick 30\n'
 CORES = "".join(line + "\n----\n\n" for line in (

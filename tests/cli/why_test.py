@@ -152,7 +152,7 @@ class Why(CliCase):
         self.assertIsNone(self.ask(recording, "violated")["needs"])
         self.assertEqual(self.ask(recording, "violated", "--core", core, "--out", short)["needs"], STALE_NEEDS)
         self.assertEqual(self.run_cli("run", short, "--core", core).exit, 0)
-        changed = shlex.join([sys.executable, "-S", os.path.join(ROOT, "tests", "cores", "planted.py"), "quiet"])
+        changed = shlex.join([sys.executable, "-S", os.path.join(ROOT, "tests", "addons", "own_raft", "cores", "planted.py"), "quiet"])
         for other, words in ((self.path("missing"), "stopped early, because your core failed"), (changed, "no longer gives the answers"),
                              (shlex.join([sys.executable, "-c", "pass"]), "and now it ended")):
             self.assertIn(words, self.ask(recording, "violated", "--core", other)["answer"])

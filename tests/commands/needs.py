@@ -9,7 +9,7 @@ from page import ROOT
 from terminal import Terminal
 
 LABS = ROOT / "app/addons/own_raft/lab/testdata"
-TINYKV = ROOT / "tests/cores/tinykv"
+TINYKV = ROOT / "tests/addons/own_raft/cores/tinykv"
 # For each need, what to copy, and their names in the reader's folder.
 STAND_INS = {
     "lab": {".": LABS / "minilab"},

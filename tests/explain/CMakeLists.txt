@@ -7,7 +7,6 @@ raftarium_test(explain_tests
   pace_test.cc
   printed_log_test.cc
   simple_view_test.cc
-  trace_unknown_test.cc
   truth_test.cc
   wire_fields_test.cc
   LIBS claims explain presenting raft_wire protobuf::libprotobuf)

@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
-#include "app/checking/readers/trace_file.h"
+#include "app/addons/own_raft/readers/trace_file.h"
+#include "app/addons/own_raft/trace_checks/trace_check.h"
 #include "app/addons/own_raft/trace_run/trace_run.h"
-#include "app/simulation/checks/trace.h"
 #include "app/simulation/session/session.h"
 
 namespace explain {

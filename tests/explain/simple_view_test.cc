@@ -4,11 +4,11 @@
 #include <cmath>
 #include <tuple>
 
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/explaining/explain/gone_entries.h"
 #include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/row_note.h"
 #include "app/explaining/explain/run_words.h"
-#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/pictures/desk_picture/leadership.h"
 #include "app/presenting/for_desk/ring.h"
 #include "app/presenting/stage.h"

@@ -1,9 +1,9 @@
 // What the picture claims is so: doomed entries, counted votes, the headline, old terms.
 #include <gtest/gtest.h>
 
+#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/explaining/explain/gone_entries.h"
 #include "app/explaining/explain/row_note.h"
-#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/pictures/desk_picture/leadership.h"
 #include "app/pictures/desk_picture/log_cells.h"
 #include "app/pictures/scene/target.h"

@@ -8,5 +8,5 @@ raftarium_test(explore_tests
   verdicts_test.cc
   world_test.cc
   worlds_test.cc
-  LIBS explore
+  LIBS explore trace_readers
 )

@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "app/checking/readers/trace_file.h"
-#include "app/simulation/checks/trace.h"
+#include "app/addons/own_raft/readers/trace_file.h"
+#include "app/addons/own_raft/trace_checks/trace_check.h"
 
 namespace explore {
 namespace {

@@ -9,12 +9,12 @@
 #include <string>
 #include <string_view>
 
+#include "app/addons/own_raft/readers/trace_file.h"
+#include "app/addons/own_raft/trace_checks/trace_check.h"
 #include "app/checking/explore/interaction.h"
 #include "app/checking/explore/interaction_trace.h"
 #include "app/checking/explore/schedule.h"
 #include "app/checking/interact/run.h"
-#include "app/checking/readers/trace_file.h"
-#include "app/simulation/checks/trace.h"
 
 namespace explore {
 namespace {

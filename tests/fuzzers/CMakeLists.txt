@@ -8,7 +8,7 @@ set(targets scenario_text recording_bytes recording_edits lesson trace history d
 
 add_library(fuzz_targets STATIC fuzz_core.cc fuzz_database.cc fuzz_recording.cc fuzz_texts.cc)
 target_include_directories(fuzz_targets PUBLIC ${PROJECT_SOURCE_DIR})
-target_link_libraries(fuzz_targets PUBLIC lesson readers session storage kv PRIVATE raftarium_warnings)
+target_link_libraries(fuzz_targets PUBLIC lesson trace_readers session storage kv PRIVATE raftarium_warnings)
 
 raftarium_test(fuzzer_tests corpus_test.cc LIBS fuzz_targets)
 

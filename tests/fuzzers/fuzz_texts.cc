@@ -1,11 +1,11 @@
 // Texts: scenarios, histories, traces.
 #include <string>
 
-#include "app/checking/readers/history_file.h"
-#include "app/checking/readers/trace_file.h"
+#include "app/addons/own_raft/readers/history_file.h"
+#include "app/addons/own_raft/readers/trace_file.h"
+#include "app/addons/own_raft/trace_checks/trace_check.h"
 #include "app/simulation/checks/history.h"
 #include "app/simulation/checks/linearizability.h"
-#include "app/simulation/checks/trace.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
 #include "app/teaching/lesson/lesson.h"

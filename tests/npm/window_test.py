@@ -152,9 +152,13 @@ class WaysIn(Case):
         folder = new_folder()
         (folder / "browser").write_text('#!/bin/sh\necho "$1" >opened.new; mv opened.new opened\n')
         (folder / "browser").chmod(0o755)
-        t = self.terminal(folder=folder, BROWSER=str(folder / "browser"))
+        t = self.terminal(folder=folder, BROWSER=str(folder / "browser"), HOME=str(folder))
         until((folder / "opened").exists)
-        self.assertEqual((folder / "opened").read_text(), t.address + "\n")
+        # Other users can see the arguments of the browser.
+        self.assertNotIn(t.secret, (folder / "opened").read_text())
+        page, = folder.glob("raftarium-open-*/open.html")
+        self.assertEqual(((folder / "opened").read_text(), page.stat().st_mode & 0o77), (page.as_uri() + "\n", 0))
+        self.assertIn(f'url={t.address}"', page.read_text())
         for words, text in ((["missing.raftrec"], "no such file"), (["--core", "missing"], "cannot be started")):
             done = subprocess.run([COMMAND, *words], capture_output=True, text=True, timeout=PATIENCE, check=False)
             self.assertEqual((done.returncode, done.stdout), (2, ""))

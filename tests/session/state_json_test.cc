@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "app/checking/readers/history_file.h"
+#include "app/checking/readers/history_write.h"
 #include "app/simulation/checks/history.h"
 #include "tests/session/session_test.h"
 

@@ -4,8 +4,6 @@ raftarium_test(step_tests
   cycles_test.cc
   snapshot_rows_test.cc
   snapshot_swarm_test.cc
-  sources_test.cc
   stops_test.cc
   LIBS step claims fuzz storage SQLite3::SQLite3)
-raftarium_test(own_lines_tests own_lines_test.cc LIBS step own)
 quick(step_tests)

@@ -2,7 +2,6 @@
 #include <fstream>
 
 #include "app/explaining/step/cycle.h"
-#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/simulation/models/models.h"
 #include "tests/step/runs.h"
 
@@ -271,24 +270,6 @@ TEST(Accounts, AnOldRecordingHasThem) {
   auto session = session::Session::open(in_source_tree("tests/stored/model-5/session.raftrec"));
   ASSERT_TRUE(session);
   EXPECT_TRUE(first_with(*std::move(session), raft::Rule::kOwnTerm, true));
-}
-
-TEST(Accounts, ATraceWithoutLogsGetsNoRules) {
-  auto trace = explain::TraceRun::open(in_source_tree("assets/own-raft.jsonl"));
-  ASSERT_TRUE(trace);
-  std::size_t asked = 0;
-  for (std::size_t line = 1; line <= trace->lines(); ++line) {
-    trace->seek(line);
-    const Result<Account> account = latest_line(*trace);
-    ASSERT_TRUE(account) << line;
-    EXPECT_EQ(trace->position(), line);
-    for (const NodeAccount& node : account->nodes)
-      EXPECT_TRUE(node.rules.empty() && node.readies.empty());
-    if (!account->reference) continue;
-    ++asked;
-    EXPECT_TRUE(account->reference->rules.empty() && !account->reference->unknown.empty());
-  }
-  EXPECT_GT(asked, 0U);
 }
 
 TEST(Accounts, ApplyingIsAnEventOfItsOwn) {

@@ -9,12 +9,11 @@ from sources import Problem, code_only, files, read
 GROUPS = {
     "support": ("os", "characters", "files", "words"),
     "simulation": ("models", "own_core", "cluster", "analysis", "teller", "checks", "scenario", "decisions", "session"),
-    "checking": ("readers", "interact", "explore", "experiment", "fuzz", "small_cases", "core_check", "drawn", "file_kinds"),
+    "checking": ("readers", "interact", "explore", "experiment", "fuzz", "drawn", "file_kinds"),
     "teaching": ("lesson", "progress", "puzzle", "exercises", "story", "story_cards", "own_lecture"),
     "pictures": ("scene", "signs", "log_table", "desk_picture", "class_picture", "log_drawings"),
-    "explaining": ("explain", "trace_run", "node_page", "why", "step", "script"),
-    "classroom": ("room", "host", "wall", "network"),
-    "front_ends": ("window", "pages", "desk", "bench", "cli", "web", "node"),
+    "explaining": ("explain", "node_page", "why", "step", "script"),
+    "front_ends": ("window", "pages", "bench", "cli", "web", "node"),
 }
 LIBRARIES_OF_USERS = ("raft", "kv", "storage")
 CORE = (*LIBRARIES_OF_USERS, "os")
@@ -25,11 +24,10 @@ CLUSTER = (*CORE, "characters", "models", "own_core", "cluster")
 TELLER = (*CLUSTER, "analysis", "words", "teller")
 SIMULATION = (*TELLER, "files", "checks", "scenario", "decisions", "session")
 SESSION = (*SIMULATION, "readers", "experiment")
-EXPLAIN = (*SESSION, "explain", "trace_run", "node_page")
+EXPLAIN = (*SESSION, "explain", "node_page")
 DESK_PICTURE = ("scene", "signs", "log_table", "desk_picture")
 PRESENTING = (*EXPLAIN, "drawn", "lesson", *DESK_PICTURE, "class_picture", "log_drawings", "why", "step", "exercises", "story", "presenting")
-HOST = (*PRESENTING, "export", "room", "host")
-WINDOW = (*HOST, "core_check", "explore", "script", "progress", "puzzle", "wall", "network", "file_kinds", "story_cards", "own_lecture", "window")
+WINDOW = (*PRESENTING, "export", "explore", "script", "progress", "puzzle", "file_kinds", "story_cards", "own_lecture", "window")
 # Each folder sees itself and these.
 SEES = {
     "raft": (),
@@ -53,8 +51,6 @@ SEES = {
     "session": SIMULATION,
     "experiment": SIMULATION,
     "bench": (*SIMULATION, "experiment"),
-    "small_cases": (*CLUSTER, "words"),
-    "core_check": (*SESSION, "small_cases"),
     "fuzz": SESSION,
     "explore": (*SESSION, "interact"),
     "drawn": (*TELLER, "checks", "scenario"),
@@ -68,7 +64,6 @@ SEES = {
     "class_picture": (*TELLER, "scene", "signs", "log_table"),
     # It makes the inputs of pictures, such as the marks on the tape.
     "explain": (*SESSION, *DESK_PICTURE),
-    "trace_run": (*SESSION, "explain"),
     "node_page": (*SESSION, "explain"),
     "why": (*EXPLAIN, "drawn"),
     "step": EXPLAIN,
@@ -81,18 +76,28 @@ SEES = {
     "story": PRESENTING,
     "presenting": tuple(name for name in PRESENTING if name != "story"),
     "export": PRESENTING,
-    "room": ("raft", "characters", "files"),
-    "host": HOST,
-    "wall": HOST,
-    "network": HOST,
-    "desk": (*HOST, "wall", "pages"),
     "window": WINDOW,
     "pages": (*PRESENTING, "explore", "progress", "puzzle", "export"),
     "web": (*WINDOW, "pages"),
-    "cli": (*WINDOW, "pages", "desk", "bench", "interact", "core_check", "fuzz"),
+    "cli": (*WINDOW, "pages", "bench", "interact", "fuzz"),
     "node": (*SESSION, "lesson", "progress", "window", "cli"),
 }
 MAY_SEE = {PATH[name]: {PATH[other] for other in others} for name, others in SEES.items()}
+
+# Each folder of an add-on sees these folders of the program, and the earlier folders of its own add-on. Nothing else sees an add-on.
+ADDONS = {
+    "own_raft": {"process": (*CLUSTER, "words"), "small_cases": (*CLUSTER, "words"), "core_check": SESSION, "trace_checks": SEES["checks"] + ("checks",),
+                 "readers": (*TELLER, "checks", "readers", "file_kinds"), "trace_run": EXPLAIN, "explaining": (*EXPLAIN, "drawn", "why", "step", "script"),
+                 "window": WINDOW, "cli": (*SEES["cli"], "cli")},
+    "room": {"room": ("raft", "characters", "files"), **dict.fromkeys(("host", "wall", "network"), (*PRESENTING, "export")),
+             "desk": (*PRESENTING, "export", "pages"), "window": WINDOW, "cli": (*SEES["cli"], "cli"), "web": (*SEES["cli"], "cli")},
+}
+for addon, folders in ADDONS.items():
+    paths = [f"app/addons/{addon}/{name}" for name in folders]
+    for place, others in enumerate(folders.values()):
+        MAY_SEE[paths[place]] = {PATH[other] for other in others} | set(paths[:place])
+# This folder stands in for the add-ons that are left out, at each place where the program calls them.
+MAY_SEE["app/absent"] = MAY_SEE[PATH["cli"]] | {PATH["cli"]}
 
 # Each of the window's folders sees itself and the earlier ones. "App" stands for the files beside them.
 WINDOW_ORDER = ("widgets", "state", "common", "App", "features", "shell", "platform")
@@ -100,7 +105,6 @@ WINDOW_ORDER = ("widgets", "state", "common", "App", "features", "shell", "platf
 BUILDS_ON = {
     "watch": (),
     "step": ("watch",),
-    "own_core": ("watch", "step"),
     "lessons": ("watch", "step"),
     "draw_logs": ("watch", "lessons"),
     "story": ("watch", "lessons", "draw_logs"),
@@ -113,6 +117,7 @@ OWN_TO_FEATURES = re.compile(r"std::to_array<ActionInfo>|\bDialogInfo \w+\[\]|\b
 
 # These folders observe the simulation. They see its values, never the cluster that makes them.
 VALUES_ONLY = {PATH[name] for name in ("analysis", "teller", "checks", "readers", *DESK_PICTURE)}
+VALUES_ONLY |= {"app/addons/own_raft/trace_checks", "app/addons/own_raft/readers"}
 SIM_VALUES = {f"{PATH['cluster']}/{name}" for name in (
     "chunked.h", "quick_map.h", "command.h", "compiled_once.h", "config.h", "digest.h", "earlier_requests.h", "fact.h", "fact_names.h",
     "named_message.h", "names.h", "time.h", "view.h")}
@@ -124,7 +129,7 @@ SYSTEM_CALLS = (PATH["os"], "storage/database_locks_posix.cc", "storage/database
 # Libraries that one part of the tree has to itself.
 LIBRARIES = [
     (re.compile(r"(^|/)(imgui|imgui_internal|imgui_stdlib|imgui_freetype|imgui_impl_\w+|imconfig)\.h$"),
-     "Dear ImGui", ("app/front_ends/window", "app/front_ends/web", "tests/ui")),
+     "Dear ImGui", ("app/front_ends/window", "app/front_ends/web", "app/addons/own_raft/window", "app/addons/room/window", "tests/ui")),
     (re.compile(r"^GLFW/"), "GLFW", (PATH["os"], "app/front_ends/window", "tests/ui")),
     (re.compile(r"^(glad|KHR|GL)/"), "OpenGL", (PATH["os"], "app/front_ends/window", "tests/ui")),
     (re.compile(r"^(dbus/|fontconfig/|curl/|spawn\.h$|linux/|mach-o/|windows\.h$)"), "the system's own libraries", SYSTEM_CALLS),
@@ -133,11 +138,12 @@ LIBRARIES = [
     (re.compile(r"^(microhttpd|qrcodegen)"), "the network", ("app/addons/room/network", "tests")),
     # These parse JSON. Everything is written with app/support/characters/json_writer.h.
     (re.compile(r"^nlohmann/"), "the JSON parser",
-     ("app/checking/drawn/text", "app/checking/readers", "app/addons/room/room", "app/simulation/own_core", "app/simulation/session", "tests")),
-    (re.compile(r"^re2/"), "RE2", ("app/checking/readers",)),
+     ("app/checking/drawn/text", "app/checking/readers", "app/addons/own_raft/process", "app/addons/own_raft/readers",
+      "app/addons/room/room", "app/simulation/own_core", "app/simulation/session", "tests")),
+    (re.compile(r"^re2/"), "RE2", ("app/addons/own_raft/readers",)),
     (re.compile(r"^utf8"), "utfcpp", (PATH["characters"], PATH["files"])),
     (re.compile(r"^md4c"), "md4c", ("app/teaching/lesson",)),
-    (re.compile(r"^sqlite3\.h$"), "SQLite", ("storage", "tests/storage", "tests/step", "tests/bench")),
+    (re.compile(r"^sqlite3\.h$"), "SQLite", ("storage", "tests/storage", "tests/step", "tests/addons", "tests/bench")),
     (re.compile(r"^(gtest|gmock|rapidcheck)(/|\.h$)"), "a test library", ("tests",)),
 ]
 
@@ -153,6 +159,8 @@ def folder_of(path):
     if parts[0] == "app":
         if "/".join(parts[:2]) in MAY_SEE:
             return "/".join(parts[:2])
+        if parts[1] == "addons":
+            return "/".join(parts[:4])
         return "/".join(parts[:3]) if len(parts) > 3 else None
     return parts[0] if len(parts) > 1 else None
 
@@ -213,7 +221,7 @@ def check(root):
         for number, line in enumerate(code_only(read(root, path)).split("\n"), 1):
             if SCENE_INPUT.search(line) and path.startswith("app/") and path != "app/presenting/for_desk/logs.cc":
                 problems.append(Problem(path, number, "draw ring and logs with app/presenting/pictures.h"))
-            if OWN_TO_FEATURES.search(line) and not is_in(path, (PATH["window"] + "/features", PATH["window"] + "/shell")):
+            if OWN_TO_FEATURES.search(line) and not is_in(path, (PATH["window"] + "/features", PATH["window"] + "/shell", "app/addons", "app/absent")):
                 problems.append(Problem(path, number, "this belongs into the folder of a feature"))
             match = INCLUDE.match(line)
             if not match:

@@ -14,6 +14,7 @@ from sources import Problem, files, read
 
 WINDOW = "app/front_ends/window"
 COMMANDS = "app/front_ends/cli/options.cc"
+GENERATED = "docs/reference.md"  # the program writes it, and tests/cli/package_test.py compares it
 OPTION_LIST = re.compile(r"std::array (k\w+) = \{(.*?)\n\};", re.S)
 OPTION = re.compile(r'OptionSpec\{\s*"(--[\w-]+)"')
 COMMAND = re.compile(r'CommandSpec\{\s*"([a-z -]*)",(.*?)(?=CommandSpec\{|\n\};)', re.S)
@@ -77,7 +78,7 @@ class Window:
 
 
 def command_line(root: Path) -> CommandLine:
-    text = read(root, COMMANDS)
+    text = "".join(read(root, path) for path in (COMMANDS, *(path for path in files(root, ".cc", below=("app/addons",)) if path.endswith("/cli/commands.cc"))))
     lists = {name: set(OPTION.findall(body)) for name, body in OPTION_LIST.findall(text)}
     return CommandLine({name: set().union(*(lists.get(word, set()) for word in re.findall(r"\bk\w+", rest)))
                         for name, rest in COMMAND.findall(text)},
@@ -85,11 +86,11 @@ def command_line(root: Path) -> CommandLine:
 
 
 def tables_of_actions(root: Path) -> list[str]:
-    return [path for path in files(root, ".cc", below=(WINDOW,)) if words.ACTIONS.fullmatch(path)]
+    return [path for path in files(root, ".cc", below=(WINDOW, "app/addons")) if words.ACTIONS.fullmatch(path)]
 
 
 def window(root: Path) -> Window:
-    entries, _ = words.table(root)
+    entries = words.table(root)
     chinese = {english: text for english, (_, text) in entries.items()}
     found = Window(texts={*chinese, *chinese.values()})
     for english in chinese:
@@ -177,7 +178,7 @@ def check(root: Path) -> list[Problem]:
         return unread
     if not commands.options or not shown.keys:
         return [Problem(COMMANDS if shown.keys else WINDOW + "/shell/actions.cc", 1, "tests/tidy/manual.py finds no table here")]
-    pages = [path for path in files(root, ".md") if not path.startswith(("tests/fuzzers/", "tests/lesson/"))]
+    pages = [path for path in files(root, ".md") if not path.startswith(("tests/fuzzers/", "tests/lesson/", GENERATED))]
     problems = [problem for path in pages for problem in check_commands(root, path, commands)]
     for path in pages:
         if path.startswith("docs/") or "/" not in path:

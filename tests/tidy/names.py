@@ -30,9 +30,8 @@ NO_PROSE = re.compile(r"`[^`]*`|\]\([^)]*\)|\.playlist")
 def texts(root: Path) -> list[tuple[str, int, str]]:
     """(path, line, text) of all that users read."""
     found = []
-    if (root / words.TABLE).exists():
-        entries, _ = words.table(root)
-        found += [(words.TABLE, line, f"{english} {chinese}") for english, (line, chinese) in entries.items()]
+    if (root / words.catalogs.MAIN).exists():
+        found += [(*place, f"{english} {chinese}") for english, (place, chinese) in words.table(root).items()]
     for path in files(root, ".md", ".playlist"):
         if path == "README.md" or path.startswith(("docs/", "lessons/", "assets/puzzles/")):
             found += [(path, line, text) for line, text in enumerate(read(root, path).splitlines(), 1)]

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Sees every check of the tree fail on a bad example, and pass on a good one."""
 
+import re
 import tempfile
 import unittest
 from pathlib import Path
@@ -24,6 +25,14 @@ import steps
 import walk
 import words
 from sources import code_only
+
+CATALOG = "app/support/words/zh.po"
+
+
+def po_of(table):
+    """The .po file for lines of English, each with a tab and its Chinese in the next line."""
+    entries = "".join(f'\nmsgid "{english}"\nmsgstr "{chinese}"\n' for english, chinese in re.findall(r"(.*)\n\t(.*)", table))
+    return 'msgid ""\nmsgstr "Content-Type: text/plain; charset=UTF-8\\n"\n' + entries
 
 
 class TreeTest(unittest.TestCase):
@@ -59,11 +68,11 @@ class TreeTest(unittest.TestCase):
 class OneName(TreeTest):
     def test_a_second_name_is_found(self):
         for text, name in [("It is durable", "stored"), ("its noop", "no-op"), ("entry 4·2", "4:2"), ("A property is broken", "violated")]:
-            self.assert_bad(words, words.TABLE, f"{text}\n\t文\n", words.TABLE + ":2", name)
-        self.assert_good(words, words.TABLE, "vote-not-durable is on\n\t文\n")
+            self.assert_bad(words, CATALOG, po_of(f"{text}\n\t文\n"), CATALOG + ":4", name)
+        self.assert_good(words, CATALOG, "vote-not-durable is on\n\t文\n")
 
     def test_a_former_name_is_found(self):
-        self.assert_bad(names, words.TABLE, "Leave demo mode\n\t文\n", words.TABLE + ":2", "class picture")
+        self.assert_bad(names, CATALOG, po_of("Leave demo mode\n\t文\n"), CATALOG + ":4", "class picture")
         self.assert_bad(names, "lessons/zh/a.md", "网线断了\n", "lessons/zh/a.md:1", "link")
         self.assert_bad(names, "docs/a.md", "Open a playlist.\n", "docs/a.md:1", "lecture")
         self.assert_good(names, "docs/a.md", "Open `monday.playlist`, [a lecture](b.md#a-playlist).\n")
@@ -193,7 +202,7 @@ constexpr std::array kCommands = {
     {action::kCrash, Menu::kNone, 0, "Crash the chosen node", "C", 'C', false, "It crashes", "",
      OnNode{.page = NodePage::kFirst, .words = {tr_later("Crash it"), tr_later("Crash {1}")}, .command = crash}, kBehindLine},
 """)
-        self.write("app/support/words/zh.txt", "File\n\t文件\nOpen…\n\t打开…\nCheck now\n\t现在检查\nWrite {1} through it\n\t由它写 {1}\n")
+        self.write("app/support/words/zh.po", po_of("File\n\t文件\nOpen…\n\t打开…\nCheck now\n\t现在检查\nWrite {1} through it\n\t由它写 {1}\n"))
         self.write("scripts/seeds", "#!/bin/sh\n# --compare N\n")
 
     def test_each_thing_that_is_not_there(self):
@@ -499,7 +508,8 @@ class Words(TreeTest):
     """A text of the window has its Chinese, with the same places for figures."""
 
     def found(self, source, table):
-        return self.messages(words, {"app/front_ends/window/shell/a.cc": source + "\nvoid draw(PanelContext& c);", "app/support/words/zh.txt": table})
+        return self.messages(words, {"app/front_ends/window/shell/a.cc": source + "\nvoid draw(PanelContext& c);",
+                                     "app/support/words/zh.po": po_of(table)})
 
     def test_every_text_has_its_chinese(self):
         self.assertEqual(self.found('f(tr("Cut off {1}", name));\n', "Cut off {1}\n\t隔离 {1}\n"), [])
@@ -518,7 +528,7 @@ class Words(TreeTest):
         for path, source in (("app/simulation/checks/a.cc", 'f(phrase("{1} is lost", m));\n'),
                              ("raft/a.cc", 'return halt("it is lost");\n')):
             with self.subTest(path=path):
-                found = self.messages(words, {path: source, "app/support/words/zh.txt": ""})
+                found = self.messages(words, {path: source, "app/support/words/zh.po": po_of("")})
                 self.assertIn("is lost", "".join(one for one in found if one.startswith(path)))
 
     def test_nobody_decides_by_a_sentence(self):
@@ -531,12 +541,18 @@ class Words(TreeTest):
             with self.subTest(chinese=chinese):
                 found = self.found("", "{1} of {2}\n\t" + chinese + "\n")
                 self.assertEqual(len(found), 1, found)
-                self.assertTrue(found[0].startswith("app/support/words/zh.txt:2:"), found[0])
+                self.assertTrue(found[0].startswith("app/support/words/zh.po:4:"), found[0])
 
-    def test_a_table_that_is_out_of_step(self):
-        self.assertIn("no Chinese for: one", self.found("", "one\ntwo\n\t二\n")[0])
-        self.assertIn("a second time", self.found("", "one\n\t一\none\n\t一\n")[0])
-        self.assertIn("without English", self.found("", "\t一\n")[0])
+    def test_a_damaged_file_an_empty_entry_and_a_guess_are_found(self):
+        self.assertIn("duplicate", self.found("", "one\n\t一\none\n\t二\n")[0])
+        self.assertIn("no Chinese", self.found('f(tr("one"));\n', "one\n\t\n")[0])
+        guess = po_of("one\n\t一\n").replace('msgid "one"', '#, fuzzy\nmsgid "one"')
+        self.assertIn("no Chinese", self.messages(words, {"app/a.cc": 'f(tr("one"));\n', "app/support/words/zh.po": guess})[0])
+
+    def test_an_addon_has_its_own_file_and_need_not_repeat_the_programs(self):
+        tree = {"app/addons/room/a.cc": 'f(tr("one"), tr("two"));\n', "app/support/words/zh.po": po_of("one\n\t一\n")}
+        self.assertEqual(self.messages(words, {**tree, "app/addons/room/zh.po": po_of("two\n\t二\n")}), [])
+        self.assertIn("for: two", self.messages(words, {**tree, "app/addons/room/zh.po": po_of("")})[0])
 
     def test_panels_draw_no_sentence_past_tr(self):
         self.assertEqual(self.found('s.list().text(x, y, "put x 1", mono);\n', ""), [])

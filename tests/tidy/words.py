@@ -1,40 +1,26 @@
 """The texts of the window: each has its Chinese, with the same places for figures, and none stands outside tr()
-or phrase().
-
-app/support/words/zh.txt has two lines an entry: English at the margin, Chinese behind a tab.
-"""
+or phrase(). gettext's tools find the texts, and check the files zh.po."""
 
 import re
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
 
-from sources import Problem, code_only, files, read
+from sources import Problem, files, read
 
-TABLE = "app/support/words/zh.txt"
-FOLDERS = ("app/explaining/explain", "app/addons/own_raft/trace_run", "app/explaining/node_page",
-           "app/simulation/teller/labels.cc", "app/pictures", "app/presenting/for_class", "app/presenting/for_student",
-           "app/explaining/step", "app/front_ends/window",
-           "app/front_ends/web", "app/front_ends/pages",
-           "app/teaching/puzzle", "app/teaching/exercises", "app/export/exercise_files.cc", "app/teaching/lesson",
-           "app/classroom", "app/addons/room/desk", "app/simulation/cluster", "app/simulation/scenario",
-           "app/simulation/decisions")
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "app/support/words"))
+
+import catalogs  # noqa: E402
+
 CALL = re.compile(r"\b(?:tr|tr_later|phrase)\(")
-# Sentences are made wherever somebody knows what to say. Why a node halts is kept as it is, and is a key.
-SENTENCES = re.compile(r"\bphrase\(")
-HALTS = re.compile(r"\bhalt\(")
 LITERAL = re.compile(r'"((?:\\.|[^"\\\n])*)"')
+ALTERNATIVE = re.compile(r'[?:]\s*((?:"(?:\\.|[^"\\])*"\s*)+)|"(?:\\.|[^"\\])*"')
 PLACE = re.compile(r"{([1-9])}")
 
-# Texts of a table that is handed to tr() row by row. The first line of an action has its label, its keys,
-# and the two texts of its tooltip; the second what it does, where tr_later() marks what is to be translated.
-ACTIONS = re.compile(r"app/front_ends/window/(features/\w+|shell)/actions\.cc")
+# The first line of an action has its label, its keys, and the two texts of its tooltip. The second says what it does.
+ACTIONS = re.compile(r"app/(front_ends/window/(features/\w+|shell)|addons/\w+/window)/actions\.cc")
 ACTION_ROW = re.compile(r"^ *\{action::k\w+, Menu::k(\w+), \d+, (.*),\n(.*\}),$", re.M)
-
-# The rules of a table that a panel hands to tr().
-MISTAKES = "raft/mistakes.cc"
-MISTAKE_ROW = re.compile(r'^ *\{"[a-z-]+",\s*"((?:\\.|[^"\\\n])*)"\}', re.M)
-
-# The names of look-alike characters, which the lexer's errors quote.
-LOOK_ALIKES = "app/support/characters/meant.cc"
-LOOK_ALIKE_NAME = re.compile(r'\{(?:0x\w+|code), "([^"]+)"')
 
 # The title and the comments of each behaviour of `core check`, which Step shows.
 BEHAVIOURS = "app/addons/own_raft/core_check/scenarios"
@@ -66,31 +52,12 @@ def first_argument(text, start):
     return text[start:]
 
 
-def literals(argument):
-    """The texts in an argument; those that stand side by side are one."""
-    found, end = [], None
-    for match in LITERAL.finditer(argument):
-        if end is not None and argument[end:match.start()].strip() == "":
-            found[-1] += unescaped(match.group(1))
-        else:
-            found.append(unescaped(match.group(1)))
-        end = match.end()
-    return found
-
-
 def without_comments(text):
     return re.sub(r"^\s*//[^\n]*", "", text, flags=re.M)
 
 
-def calls(path):
-    """What hands a text to the table, in this file."""
-    if path.startswith(FOLDERS):
-        return CALL
-    return SENTENCES if path.startswith("app/") else HALTS
-
-
-def used(root):
-    """(path, line, text) of every text that is handed to tr() or phrase(), and of every reason to halt."""
+def behaviour_texts(root):
+    """(path, line, text) of the titles and messages in the scenarios of `core check`, which are no C++."""
     for path in files(root, ".scenario", below=(BEHAVIOURS,)):
         for line, text in enumerate(read(root, path).split("\n"), 1):
             if comment := BEHAVIOUR_COMMENT.search(text):
@@ -98,23 +65,25 @@ def used(root):
                 # After a suspicion, the message of a wait comes without its advice.
                 if text.startswith(("until ", "never ")) and "# not checked: " not in text:
                     yield path, line, re.split(r"[;:]| \(", comment.group(1))[0]
-    for path in files(root, ".cc", ".h", below=("app", "kv", "raft")):
+
+
+def alternatives(root):
+    """(path, line, text) of the texts in calls such as tr(one ? "key" : "keys"), where xgettext sees only one of them."""
+    for path in files(root, ".cc", ".h", below=("app",)):
         text = without_comments(read(root, path))
-        for match in calls(path).finditer(text):
-            line = text.count("\n", 0, match.start()) + 1
-            for literal in literals(first_argument(text, match.end())):
-                if not literal.endswith(": "):  # what a disk says follows, and is quoted
-                    yield path, line, literal
-        if ACTIONS.fullmatch(path):
-            for match in ACTION_ROW.finditer(text):
-                line = text.count("\n", 0, match.start(1)) + 1
-                row = [unescaped(word) for word in LITERAL.findall(match.group(2))]
-                for literal in row[:1] + row[2:]:
-                    if literal:
-                        yield path, line, literal
-        if rows := {MISTAKES: MISTAKE_ROW, LOOK_ALIKES: LOOK_ALIKE_NAME}.get(path):
-            for match in rows.finditer(text):
-                yield path, text.count("\n", 0, match.start()) + 1, unescaped(match.group(1))
+        for match in CALL.finditer(text):
+            for found in ALTERNATIVE.findall(first_argument(text, match.end()).replace("\n", " ")):
+                yield path, text.count("\n", 0, match.start()) + 1, "".join(map(unescaped, LITERAL.findall(found)))
+
+
+def untranslated(root, catalog):
+    """(path, line, text) of each text that xgettext finds, and that the catalog lacks or has only as a guess."""
+    with tempfile.TemporaryDirectory() as work:
+        merged = catalogs.run(root, ["msgmerge", "--quiet", "--no-fuzzy-matching", catalog, str(catalogs.template_of(root, catalog, Path(work)))])
+    for entry in catalogs.entries_in(merged):
+        if entry.english and (not entry.chinese or "#, fuzzy" in entry.comments):
+            path, line = re.findall(r"#: (\S+):(\d+)", entry.comments + f"#: {catalog}:1")[0]
+            yield path, int(line), entry.english
 
 
 # What pictures and panels write past tr(): keys, the program's name, commands.
@@ -122,16 +91,16 @@ BARE = {"Tab", "Enter", "Esc", "Ctrl+O", "Ctrl+Home", "Ctrl+", "Shift+", "Alt+Up
         "Raftarium", "TinyKV", "Ready", "links only",
         "until leader", "until converged", "expect value n1 x = 1",
         "leader any    applied n3 >= 5    halted n2"}
-BARE_FOLDERS = ("app/pictures/scene/", "app/front_ends/window/")
+BARE_FOLDERS = ("app/pictures/scene/", "app/front_ends/window/", "app/addons/own_raft/window/", "app/addons/room/window/")
 DRAWS = re.compile(r"\b(PanelContext|Surface|Column|Pen)&")
 SENTENCE = re.compile(r"^[A-Z][a-z]+|[a-z]{2,} [a-z]{2,}")
 
 
 def bare(root):
     """Texts that look like words for people, and that no tr() surrounds."""
-    for path in files(root, ".cc", below=FOLDERS):
+    for path in files(root, ".cc", below=tuple(folder.rstrip("/") for folder in BARE_FOLDERS)):
         text = without_comments(read(root, path))
-        if not path.startswith(BARE_FOLDERS) or "/widgets/" in path or ("/window/" in path and not DRAWS.search(text)):
+        if "/widgets/" in path or ("/window/" in path and not DRAWS.search(text)):
             continue
         wrapped = [(match.end(), match.end() + len(first_argument(text, match.end())))
                    for match in CALL.finditer(text)]
@@ -157,35 +126,26 @@ def sentences_read(root):
 
 
 def table(root):
-    """English to (line, Chinese), and what is wrong with the file itself."""
-    entries, problems, english = {}, [], None
-    for number, line in enumerate(read(root, TABLE).split("\n"), 1):
-        if not line.strip() or line.startswith("#"):
-            continue
-        if not line.startswith("\t"):
-            if english is not None:
-                problems.append(Problem(TABLE, number - 1, f"no Chinese for: {english}"))
-            english = line
-        elif english is None:
-            problems.append(Problem(TABLE, number, "Chinese without English before it"))
-        else:
-            if english in entries:
-                problems.append(Problem(TABLE, number, f"a second time: {english}"))
-            entries[english] = (number, line[1:])
-            english = None
-    if english is not None:
-        problems.append(Problem(TABLE, number, f"no Chinese for: {english}"))
-    return entries, problems
+    """English to (place, Chinese). The place is a path and a line."""
+    return {entry.english: ((path, entry.line), entry.chinese) for path in catalogs.catalogs(root)
+            for entry in catalogs.entries_in(read(root, path)) if entry.english}
+
+
+def malformed(root):
+    for path in catalogs.catalogs(root):
+        checked = subprocess.run(["msgfmt", "--check-domain", "--output-file=-", path], cwd=root, capture_output=True, check=False)
+        if checked.returncode != 0:
+            yield Problem(path, 1, checked.stderr.decode().strip())
 
 
 def check_places(entries):
-    for english, (line, chinese) in entries.items():
+    for english, (place, chinese) in entries.items():
         wanted = sorted(set(PLACE.findall(english)))
         got = sorted(set(PLACE.findall(chinese)))
-        if wanted != got:
-            yield Problem(TABLE, line, f"other places than in: {english}")
+        if chinese and wanted != got:
+            yield Problem(*place, f"other places than in: {english}")
         if wanted != [str(i + 1) for i in range(len(wanted))]:
-            yield Problem(TABLE, line, f"places are numbered from 1 on: {english}")
+            yield Problem(*place, f"places are numbered from 1 on: {english}")
 
 
 # What users read has one name for each thing. "durable lines" are a kind of line in a trace.
@@ -194,23 +154,24 @@ SECOND_NAMES = {r"(?<![-\w])[Dd]urable(?![-\w]| lines)": "stored", r"\bnoop\b|\b
 
 
 def second_names(entries):
-    for english, (line, _) in entries.items():
+    for english, (place, _) in entries.items():
         for pattern, name in SECOND_NAMES.items():
             if re.search(pattern, english):
-                yield Problem(TABLE, line, f'write "{name}", as everywhere else: {english}')
+                yield Problem(*place, f'write "{name}", as everywhere else: {english}')
 
 
 def check(root):
     if not files(root, below=("app/support/words",)):
         return []
-    entries, problems = table(root)
+    if problems := list(malformed(root)):
+        return problems
+    entries = table(root)
     problems += check_places(entries)
     problems += second_names(entries)
     problems += [Problem(path, line, f"drawn past tr() and phrase(): {text}") for path, line, text in bare(root)]
     problems += sentences_read(root)
-    missing = set()
-    for path, line, text in used(root):
-        if text and re.search(r"[A-Za-z]", PLACE.sub("", text)) and text not in entries and text not in missing:
-            missing.add(text)
-            problems.append(Problem(path, line, f"no Chinese in {TABLE} for: {text}"))
-    return problems
+    missing = [found for catalog in catalogs.catalogs(root) for found in untranslated(root, catalog)]
+    problems += [Problem(path, line, f"no Chinese (see scripts/tools/translations) for: {text}") for path, line, text in missing]
+    known = {"", *entries, *(text for _, _, text in missing)}
+    return problems + [Problem(path, line, f"add this to zh.po, below the line '#. {catalogs.UNMARKED}': {text}")
+                       for path, line, text in (*alternatives(root), *behaviour_texts(root)) if text not in known]

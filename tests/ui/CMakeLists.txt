@@ -13,7 +13,20 @@ raftarium_test(ui_test_of_modes
   step_table_test.cc
   stepping_test.cc
   storytelling_test.cc
-  LIBS ui_harness pages network)
+  LIBS ui_harness pages)
+
+raftarium_test(tutorials_test
+  PRECOMPILED tests/ui/harness.h
+  tutorials/page.cc
+  tutorials/reader.cc
+  tutorials/screen.cc
+  tutorials/tutorials_test.cc
+  LIBS ui_harness)
+quick(ui_test_of_modes tutorials_test)
+
+if(NOT has_all_addons)
+  return()
+endif()
 
 raftarium_test(ui_test
   PRECOMPILED tests/ui/harness.h
@@ -24,7 +37,6 @@ raftarium_test(ui_test
   branches_test.cc
   checks_test.cc
   choosing_test.cc
-  classroom_test.cc
   compare_test.cc
   console_words_test.cc
   contrast_test.cc
@@ -41,7 +53,6 @@ raftarium_test(ui_test
   history_test.cc
   hostile_test.cc
   keyboard_test.cc
-  lab_trace_test.cc
   language_test.cc
   learning_test.cc
   detour_test.cc
@@ -62,7 +73,6 @@ raftarium_test(ui_test
   node_page_test.cc
   older_rules_test.cc
   open_test.cc
-  own_core_test.cc
   pages_fit_test.cc
   rasteriser_test.cc
   sequence_test.cc
@@ -74,9 +84,7 @@ raftarium_test(ui_test
   settings_test.cc
   sharing_test.cc
   stand_ins_test.cc
-  step_own_test.cc
   step_tick_test.cc
-  trace_test.cc
   unsaved_test.cc
   web_keys_test.cc
   welcome_test.cc
@@ -104,8 +112,6 @@ raftarium_test(ui_together_test
   random_script_test.cc
   random_test.cc
   kept_folder_test.cc
-  core_checks_test.cc
-  core_loop_test.cc
   editor_keys_test.cc
   scenario_file_test.cc
   restartable.cc
@@ -121,11 +127,3 @@ raftarium_test(ui_together_test
   LIBS ui_harness pages network)
 
 # Follows the manual's tutorials, and draws their pictures.
-raftarium_test(tutorials_test
-  PRECOMPILED tests/ui/harness.h
-  tutorials/page.cc
-  tutorials/reader.cc
-  tutorials/screen.cc
-  tutorials/tutorials_test.cc
-  LIBS ui_harness)
-quick(ui_test_of_modes tutorials_test)

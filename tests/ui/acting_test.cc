@@ -1,7 +1,7 @@
 // The bar, a node's buttons and drags on the class picture, with real clicks on each screen.
 #include "app/front_ends/window/features/lectures/acting.h"
+#include "app/addons/room/window/classroom.h"
 #include "app/front_ends/window/features/lectures/audience.h"
-#include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 
 #include <gmock/gmock.h>
@@ -16,6 +16,7 @@
 #include "raft/node_name.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
+#include "app/addons/room/window/panels.h"
 
 namespace ui {
 namespace {

@@ -165,7 +165,7 @@ TEST(AskingWhy, ATraceAnswersAndTheAnswerFollowsItsLines) {
 
 TEST(AskingWhy, OneClickLeadsFromTheAnswerToTheEventWithTheMistake) {
   const std::string core =
-      "python3 -S '" + in_source_tree("tests/cores/planted.py") + "' keeps-next";
+      "python3 -S '" + in_source_tree("tests/addons/own_raft/cores/planted.py") + "' keeps-next";
   Harness h(
       *session::run_scenario_text("nodes 3\nnetwork perfect\ncampaign n1\nuntil leader n1 and "
                                   "converged\ncut n1 n3\nput x 1\ntick 3\nheal\ntick 12\n",

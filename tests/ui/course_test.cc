@@ -180,12 +180,14 @@ TEST_F(Course, TheNextStartKeepsTheAnswersForTheSummary) {
   Harness again(started(), 1280, 720);
   progress::Memory& memory = again.app().part<Learning>().memory();
   const auto place = progress::questions_of(walk().lesson())[question];
-  memory.remember_answer("09-who-may-lead", place, progress::stored_number(*place.predict, 2), true);
+  memory.remember_answer("09-who-may-lead", place, progress::stored_number(*place.predict, 2),
+                         true);
   again.app().look().adopt(h.app().look().settings());
   again.app().begin_first_start();
   again.frame(3);
   EXPECT_EQ(again.app().part<Guide>().lesson()->walk().score().right, 1U);
-  EXPECT_EQ(memory.learnt().lessons.at("09-who-may-lead").questions.at(place.marks).answers.size(), 1U)
+  EXPECT_EQ(memory.learnt().lessons.at("09-who-may-lead").questions.at(place.marks).answers.size(),
+            1U)
       << "it is not stored a second time";
 }
 

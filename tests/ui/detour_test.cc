@@ -21,7 +21,7 @@ class Detour : public testing::Test {
  protected:
   using Place = presenting::Lecture::Place;
   static constexpr Place kQuestion{1, 1};
-  static std::string short_lecture() { return in_source_tree("tests/room/short.playlist"); }
+  static std::string short_lecture() { return in_source_tree("tests/addons/room/short.playlist"); }
 
   void SetUp() override {
     ASSERT_TRUE(h.app().open_file(short_lecture()));
@@ -91,7 +91,7 @@ TEST_F(Detour, WorksWithTheMouseAloneAndOneAfterAnother) {
 
 TEST_F(Detour, WorksOnTheWholeScreenAndFromASingleLesson) {
   lecture.end();
-  ASSERT_TRUE(h.app().open_file(in_source_tree("tests/room/two-questions.md")));
+  ASSERT_TRUE(h.app().open_file(in_source_tree("tests/addons/room/two-questions.md")));
   h.key(key::kF11);
   h.key(key::kPageDown);
   const presenting::Sight left = sight();
@@ -186,7 +186,7 @@ TEST(DetourList, FitsEverywhere) {
   expect_fits_everywhere(
       [] { return started(); },
       [](Harness& h) {
-        EXPECT_TRUE(h.app().open_file(in_source_tree("tests/room/short.playlist")));
+        EXPECT_TRUE(h.app().open_file(in_source_tree("tests/addons/room/short.playlist")));
         h.state().own<HallState>().detours = {.open = true, .words = "lease 租约"};
         return "###detours";
       });

@@ -11,7 +11,7 @@
 #include <string>
 #include <thread>
 
-#include "app/front_ends/window/features/own_core/own_cores.h"
+#include "app/addons/own_raft/window/own_cores.h"
 #include "app/front_ends/window/features/step/requests.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/front_ends/window/features/watch/actions.h"

@@ -84,7 +84,7 @@ TEST_F(LectureWindow, ANewLecturerGetsThroughByClicks) {
 
 TEST_F(LectureWindow, ALessonIsShownFromItsStepAndTheLearnerGoesOnFromThere) {
   Harness h(started());
-  ASSERT_TRUE(h.app().open_file(in_source_tree("tests/room/two-questions.md")));
+  ASSERT_TRUE(h.app().open_file(in_source_tree("tests/addons/room/two-questions.md")));
   h.key(key::kPageDown);
   h.key(key::kF11);
   EXPECT_TRUE(h.draws("What happens first?"));

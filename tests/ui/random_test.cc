@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "app/addons/room/window/classroom.h"
 #include "app/checking/drawn/reader.h"
 #include "app/checking/drawn/starts.h"
 #include "app/front_ends/window/features/draw_logs/actions.h"
@@ -12,7 +13,6 @@
 #include "app/front_ends/window/features/lectures/acting.h"
 #include "app/front_ends/window/features/lectures/actions.h"
 #include "app/front_ends/window/features/lectures/audience.h"
-#include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
 #include "app/front_ends/window/features/lectures/hall_actions.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
@@ -33,6 +33,8 @@
 #include "tests/source_tree.h"
 #include "tests/ui/lecture_editing.h"
 #include "tests/ui/same_moment.h"
+#include "app/addons/room/window/panels.h"
+#include "app/addons/own_raft/explaining/trace_answers.h"
 
 namespace ui {
 namespace {

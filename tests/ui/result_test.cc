@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "app/addons/own_raft/window/core_state.h"
 #include "app/explaining/script/explanation.h"
-#include "app/front_ends/window/features/own_core/core_state.h"
 #include "app/front_ends/window/features/step/scenario/diagnosing.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "tests/script/wrong_belief.h"

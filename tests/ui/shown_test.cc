@@ -5,10 +5,10 @@
 #include <array>
 #include <ostream>
 
+#include "app/addons/room/window/classroom.h"
 #include "app/front_ends/window/features/draw_logs/actions.h"
 #include "app/front_ends/window/features/draw_logs/setting_up.h"
 #include "app/front_ends/window/features/lectures/actions.h"
-#include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/hall_actions.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/features/lessons/actions.h"
@@ -20,6 +20,7 @@
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
 #include "tests/ui/same_moment.h"
+#include "app/addons/room/window/panels.h"
 
 namespace ui {
 namespace {

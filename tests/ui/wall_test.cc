@@ -27,7 +27,7 @@ class Wall : public testing::Test {
     h.state().reduced_motion = true;
   }
   void open(std::size_t press) {
-    ASSERT_TRUE(h.app().open_file(in_source_tree("tests/room/short.playlist")));
+    ASSERT_TRUE(h.app().open_file(in_source_tree("tests/addons/room/short.playlist")));
     go_to(press);
   }
   void go_to(std::size_t press) {

@@ -15,7 +15,7 @@ from pathlib import Path
 from wayland_test import SEAT, SKIPPED
 from window import Display, Failure, Window, environment_in, glfw_is_3_3, scratch, take_steps
 
-sys.path.append(str(Path(__file__).resolve().parents[1] / "room"))
+sys.path.append(str(Path(__file__).resolve().parents[1] / "addons/room"))
 from rooms import Phone, Room, until  # noqa: E402
 
 LESSON = "---\ntitle: {}\ngoal: G\nminutes: 1\n---\n## One\n\nText.\n\n```raft\nnodes 3\ntick 1\n```\n"

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from window import Display, Window, environment_in, scratch, take_steps
 
-sys.path.append(str(Path(__file__).resolve().parents[1] / "room"))
+sys.path.append(str(Path(__file__).resolve().parents[1] / "addons/room"))
 from rooms import ROOT, Phone, Room, until  # noqa: E402
 
 SKIPPED = 77

@@ -17,7 +17,7 @@ from pathlib import Path
 from browsers import Chromium, User
 from hosting import PAGES, PICTURES, PROGRAM, SERVER
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "room"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "addons/room"))
 from rooms import Phone, Room, until  # noqa: E402
 
 WHOLE = bool(os.environ.get("WEB_TEST_NIGHT"))
@@ -255,7 +255,7 @@ class InChromium(unittest.TestCase):
         until(lambda: "Which failures Raft survives" in room.wall())
 
     def test_a_reload_keeps_the_lecturers_slide_and_the_votes(self):
-        for name in (STORED_LECTURE, "1", "tests/room/two-questions.md"):
+        for name in (STORED_LECTURE, "1", "tests/addons/room/two-questions.md"):
             with self.subTest(name):
                 self.lecture_with_reloads(name)
 

@@ -3,5 +3,4 @@ raftarium_test(why_tests
   reasons_test.cc
   campaigns_test.cc
   needs_test.cc
-  own_cores_test.cc
   LIBS why fuzz claims chain_claims)

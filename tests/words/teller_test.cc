@@ -66,7 +66,7 @@ TEST(Teller, HasAnotherSentenceForEachReasonOfTheCore) {
 
 TEST(Teller, HasWordsForEachNoteLossAndRefusalOfTheServer) {
   for (const auto kind : values_from(kv::NoteKind::kCompacted, kv::NoteKind::kReadsSafely)) {
-    if (kind != kv::NoteKind::kDiffers) {  // tests/differences has these
+    if (kind != kv::NoteKind::kDiffers) {  // tests/addons/own_raft/differences has these
       EXPECT_FALSE(note_words({.kind = kind}).empty()) << static_cast<int>(kind);
     }
   }

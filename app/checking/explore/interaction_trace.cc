@@ -6,7 +6,7 @@
 
 #include "app/checking/interact/environment.h"
 #include "app/checking/interact/run.h"
-#include "app/checking/readers/trace_file.h"
+#include "app/checking/readers/trace_write.h"
 #include "app/simulation/cluster/fact.h"
 
 namespace explore {

@@ -7,10 +7,8 @@
 
 #include "app/checking/drawn/reader.h"
 #include "app/checking/drawn/saved.h"
-#include "app/checking/readers/history_file.h"
+#include "app/checking/file_kinds/foreign_files.h"
 #include "app/checking/readers/json_lines.h"
-#include "app/checking/readers/print_rules.h"
-#include "app/checking/readers/trace_file.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/link_file.h"
 #include "app/support/files/stream_head.h"
@@ -65,14 +63,12 @@ FileKind kind_by_lines(const std::string& text, const Lines& lines) {
   const std::string_view first = lines.front();
   if (first.starts_with("{\"raftarium\":\"run\"")) return FileKind::kRunData;
   if (first.starts_with("{\"raftarium\":\"answers\"")) return FileKind::kHandIn;
-  if (const auto trace = check::read_trace(first); trace && !trace->empty())
-    return FileKind::kTrace;
+  if (reads_as_trace(first)) return FileKind::kTrace;
   if (first.starts_with("---") && has_line(lines, "title:"))
     return has_line(lines, "```puzzle") ? FileKind::kPuzzle : FileKind::kLesson;
   if (has_line(lines, "----") && has_line(lines, "add-nodes")) return FileKind::kInteraction;
-  if (const auto history = check::read_history(text); history && !history->operations.empty())
-    return FileKind::kHistory;
-  if (check::read_print_rules(text)) return FileKind::kRules;
+  if (reads_as_history(text)) return FileKind::kHistory;
+  if (reads_as_rules(text)) return FileKind::kRules;
   return reads_as_scenario(lines) ? FileKind::kScenario : FileKind::kUnknown;
 }
 
@@ -82,7 +78,7 @@ RecognisedFile recognise_text(const std::string& text, FileKind named) {
   if (const FileKind kind = kind_by_lines(text, lines); kind != FileKind::kUnknown)
     return {kind, "", kind == FileKind::kScenario && has_line(lines, "boot")};
   std::string rules;
-  for (const std::string_view name : check::ready_rules_for(text))
+  for (const std::string_view name : rules_that_read(text))
     rules += (rules.empty() ? "--rules " : " or --rules ") + std::string(name);
   if (!rules.empty()) return {FileKind::kPrintedLog, rules};
   // Almost any lines with numbers can be read as drawn logs, so the name counts for more.

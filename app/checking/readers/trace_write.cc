@@ -1,5 +1,5 @@
 
-#include "app/checking/readers/trace_file.h"
+#include "app/checking/readers/trace_write.h"
 #include "app/checking/readers/written_fields.h"
 #include "app/simulation/checks/model.h"
 #include "app/simulation/teller/narrate.h"

@@ -27,7 +27,6 @@ raftarium_library(script COLD
   split.cc
   spot.cc
   text_check.cc
-  traced_lines.cc
   trial_words.cc
   trials.cc
   written_line.cc

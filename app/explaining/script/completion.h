@@ -28,7 +28,7 @@ struct Surroundings {
 
 struct Completion {
   std::string usage;      // the syntax of the command or predicate at the caret; empty if unknown
-  std::string what;       // the typed command's description; zh.txt has the translation
+  std::string what;       // the typed command's description; zh.po has the translation
   std::size_t start = 0;  // a candidate replaces the bytes from here to the caret
   std::vector<std::string> candidates;  // one may have several words: "refused stale-command"
   // So many candidates, the first ones, finish a condition that is true in the view.

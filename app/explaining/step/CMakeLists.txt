@@ -3,37 +3,28 @@ raftarium_library(step COLD
   account.cc
   changes.cc
   cycle.cc
-  debugger_way.cc
   delivery.cc
   findings.cc
   input.cc
-  lab_way.cc
   links.cc
   outgoing.cc
-  own_calls.cc
-  own_functions.cc
-  own_lines.cc
-  own_listing.cc
-  own_ranking.cc
   recorder.cc
   reference.cc
   rerun.cc
   rule_listing.cc
   rules.cc
+  shell_line.cc
   snapshot_rows.cc
   source.cc
-  source_folder.cc
   stop_kinds.cc
   stops.cc
   store_words.cc
   tick.cc
   tick_deeds.cc
   tick_words.cc
-  trace_account.cc
-  trace_stops.cc
   ${CMAKE_CURRENT_BINARY_DIR}/source_files.cc
 )
-target_link_libraries(step PUBLIC explain trace_run words session scenario sim PRIVATE os own)
+target_link_libraries(step PUBLIC explain words session scenario sim PRIVATE os own)
 
 # The files that check rules become a part of the program, so that Step can show them. mistakes.h gives it the names of the mistakes.
 set(shown

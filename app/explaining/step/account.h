@@ -17,10 +17,6 @@
 #include "app/simulation/teller/narrate.h"
 #include "storage/sql_watcher.h"
 
-namespace explain {
-class TraceRun;
-}
-
 namespace step {
 
 struct Value {
@@ -243,9 +239,5 @@ class Accountant {
   Rerun at_ready_;  // for the event of an earlier Ready
   std::deque<Kept> kept_;
 };
-
-// Accounts for the trace's latest line. The trace moves back by one line and then returns. Errors:
-// kNotFound before the first line.
-Result<Account> latest_line(explain::TraceRun& trace);
 
 }  // namespace step

@@ -36,11 +36,10 @@ Hit hit_of(const check::Violation& violation);
 // Sorts the hits by their events, and leaves at most one for each event, stop and node.
 std::vector<Hit> in_order(std::vector<Hit> hits);
 
-// --- trace_stops.cc
+// What explain::Trace::hits() finds.
 struct TraceHits {
   std::vector<Hit> hits;             // in order, without violations and differences
   std::bitset<kStopKinds> reported;  // the stops of which no hit would mean "never"
 };
-TraceHits hits_in(const explain::TraceRun& trace);
 
 }  // namespace step

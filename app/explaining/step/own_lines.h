@@ -1,5 +1,5 @@
-// The student's own source with the lines that ran in one event, and the way to that event in a
-// debugger (docs/own-core.md). Source files are read for the screen only, and are stored nowhere.
+// The student's own source with the lines that ran in one event (docs/own-core.md). Source files
+// are read for the screen only, and are stored nowhere.
 #pragma once
 
 #include <chrono>
@@ -12,10 +12,6 @@
 
 #include "app/simulation/session/session.h"
 #include "app/support/words/phrase.h"
-
-namespace explain {
-class TraceRun;
-}
 
 namespace step {
 
@@ -78,7 +74,8 @@ enum class Blame : std::uint8_t {
   kStorage,   // it replies before it has stored what the reply promises
 };
 
-// It may keep a process of the user's program between calls. Always use it with the same run.
+// The add-on own_raft defines this class. It may keep a process of the user's program between
+// calls. Always use it with the same run.
 class LineFinder {
  public:
   LineFinder();
@@ -86,11 +83,10 @@ class LineFinder {
   LineFinder& operator=(LineFinder&&) noexcept;
   ~LineFinder();
 
-  // These are about the latest event. They read only files below `folder`, and fold the listing to
-  // about `rows` lines. They start a process only if the user has given its command.
+  // This is about the latest event. It reads only files below `folder`, and folds the listing to
+  // about `rows` lines. It starts a process only if the user has given its command.
   OwnLines latest(const session::Session& session, raft::NodeId node, const std::string& folder,
                   std::size_t rows, Blame blame = Blame::kNone);
-  OwnLines latest(const explain::TraceRun& trace, const std::string& folder, std::size_t rows);
 
   // The first lines of a node take as long as repeating its calls. A window should therefore call
   // look_ahead() in each frame, and draw another frame while it returns true. It does not wait, and
@@ -103,24 +99,5 @@ class LineFinder {
   struct State;
   std::unique_ptr<State> state_;
 };
-
-// Returns the nodes whose programs the latest event has called.
-Result<std::vector<raft::NodeId>> nodes_called(const session::Session& session);
-
-// Returns the calls that the node's process has got, from its `start` to the latest event, one on
-// a line. The last has "stop":true. Errors: kNotFound if the event has made no call at the node.
-Result<std::string> calls_until_latest(const session::Session& session, raft::NodeId node);
-
-struct DebuggerWay {
-  std::string debugger{};  // "pdb", "Delve" or "gdb"
-  std::string command{};   // for a terminal
-  std::string vs_code{};   // the text of a launch.json; may be empty
-  words::Phrase hint{};    // what the user will see, or must do first
-};
-// `command` starts the core, and `calls` is the path of its file of calls.
-DebuggerWay way_to_debugger(const std::string& command, const std::string& calls);
-
-// Joins the words to a command, with the quotes that the shell of this system needs.
-std::string shell_line(const std::vector<std::string>& words);
 
 }  // namespace step

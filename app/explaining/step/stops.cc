@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/explaining/explain/trace.h"
 #include "app/explaining/step/hit_parts.h"
-#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/simulation/decisions/decision.h"
 #include "app/simulation/scenario/impossible.h"
 #include "app/simulation/session/world.h"
@@ -159,9 +159,9 @@ void HitFinder::follow(const session::Session& session,
 }
 
 // Even a long trace is searched at once, because nothing has to be played again.
-void HitFinder::follow(const explain::TraceRun& trace, const std::function<bool()>& /*more*/) {
+void HitFinder::follow(const explain::Trace& trace, const std::function<bool()>& /*more*/) {
   if (done()) return;
-  TraceHits found = hits_in(trace);
+  TraceHits found = trace.hits();
   hits_ = std::move(found.hits);
   unreported_ = ~found.reported;
   trace_differences_ = trace.differences();

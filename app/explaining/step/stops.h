@@ -16,7 +16,7 @@
 #include "app/support/words/phrase.h"
 
 namespace explain {
-class TraceRun;
+class Trace;
 }
 
 namespace step {
@@ -52,7 +52,7 @@ class HitFinder {
   void follow(const session::Session& session, const std::vector<scenario::Predicate>& predicates,
               const std::function<bool()>& more);
   // The same for a trace, which stays where it is. Always use it with the same trace.
-  void follow(const explain::TraceRun& trace, const std::function<bool()>& more);
+  void follow(const explain::Trace& trace, const std::function<bool()>& more);
   // False if the run's source does not tell such events. Then no count says anything.
   bool is_reported(std::size_t stop) const { return !unreported_[stop]; }
   // Those of the part that has been searched, ordered by their events.

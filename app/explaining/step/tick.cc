@@ -9,8 +9,8 @@
 #include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/run_words.h"
 #include "app/explaining/step/parts.h"
+#include "app/explaining/step/tick_builder.h"
 #include "app/explaining/step/tick_parts.h"
-#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/analysis/nodes.h"
 #include "app/simulation/scenario/names.h"
@@ -23,141 +23,6 @@ namespace {
 
 using words::phrase;
 using words::Phrase;
-
-// Each has its value in `after`. An own core reports no state of its progress.
-std::vector<TickValue> details_of(const sim::NodeView& node, bool is_built_in) {
-  using words::tr_later;
-  std::vector<TickValue> all;
-  const auto add = [&](const char* name, Value value, raft::NodeId follower = {}) {
-    all.push_back({.name = name, .after = std::move(value), .node = node.id, .follower = follower});
-  };
-  if (!node.unknown.leader) add(tr_later("leader"), Value::of(node.leader));
-  for (const sim::ProgressView& known : node.progress) {
-    add(tr_later("match"), Value::of(known.progress.match), known.node);
-    if (known.progress.next.value > 0)
-      add(tr_later("next"), Value::of(known.progress.next), known.node);
-    const std::string_view state =
-        scenario::word_for(scenario::kProgressWords, known.progress.state);
-    if (is_built_in && !node.options.is_figure_2())
-      add(tr_later("progress"), Value::word(state), known.node);
-  }
-  if (!is_built_in) return all;
-  add(tr_later("votes granted"), Value::of(std::uint64_t{node.votes.granted.size()}));
-  add(tr_later("votes refused"), Value::of(std::uint64_t{node.votes.rejected.size()}));
-  add(tr_later("transfer target"), Value::of(node.transferee));
-  add(tr_later("making a snapshot"), Value::flag(node.making_snapshot));
-  add(tr_later("snapshot chunks"), Value::of(node.staged_chunks));
-  return all;
-}
-
-// Progress that comes or goes with the role is no change of its own.
-std::vector<TickValue> changed_details(const std::vector<TickValue>& before,
-                                       std::vector<TickValue> after) {
-  for (TickValue& now : after) {
-    for (const TickValue& was : before) {
-      if (was.follower == now.follower && std::string_view(was.name) == now.name)
-        now.before = was.after;
-    }
-  }
-  std::erase_if(after, [](const TickValue& one) { return !one.before || one.before == one.after; });
-  return after;
-}
-
-// Takes the events of a tick one by one, from a run or from a trace.
-class TickBuilder {
- public:
-  TickBuilder(const sim::ClusterView& start, sim::Position from, sim::Position to, bool is_built_in)
-      : tick_{from, to}, is_built_in_(is_built_in) {
-    // Copying a whole log after each event would be slow, and old committed entries stay.
-    constexpr std::uint64_t kCommittedWatched = 200;
-    for (const sim::NodeView& node : start.nodes) {
-      const std::uint64_t settled = (node.unknown.commit ? node.last : node.commit).value;
-      Watched& watched = nodes_[node.id];
-      watched.from = {settled - std::min(settled, kCommittedWatched)};
-      watched.at_start = analysis::copy_of_node(node);
-      watched.latest = watched.copy(node);
-      watched.details = watched.details_at_start = details_of(node, is_built_in_);
-    }
-  }
-
-  // Call these three with what has happened in an event, and then end_event().
-  void compare(const sim::NodeView& node) {
-    Watched& watched = nodes_[node.id];
-    analysis::NodeCopy now = watched.copy(node);
-    const analysis::NodeChange change =
-        analysis::change_between(watched.latest ? &*watched.latest : nullptr, now);
-    watched.latest = std::move(now);
-    const std::vector<TickValue> before =
-        std::exchange(watched.details, details_of(node, is_built_in_));
-    if (const auto details = changed_details(before, watched.details); !details.empty()) {
-      if (!analysis::lists(with_details_, node.id)) with_details_.push_back(node.id);
-      minor_ = deed_of(details.front());
-    }
-    if (!change.any()) return;
-    has_changed_ = true;
-    for (Deed& deed : deeds_of(change)) add(std::move(deed));
-  }
-  void add(Deed deed) { of_event_.push_back(std::move(deed)); }
-  void sends(raft::NodeId from, raft::NodeId to, raft::Index first, raft::Index last) {
-    for (SentEntries& sent : sent_) {
-      if (sent.from != from || sent.first != first.value || sent.last != last.value) continue;
-      if (!analysis::lists(sent.to, to)) sent.to.push_back(to);
-      return;
-    }
-    sent_.push_back({from, first.value, last.value, {to}});
-  }
-
-  // The event keeps its own text only if it has no deeds.
-  void end_event(TickEvent event) {
-    for (const SentEntries& sent : std::exchange(sent_, {})) add(deed_of(sent));
-    if (auto minor = std::exchange(minor_, std::nullopt); minor && of_event_.empty())
-      add(*std::move(minor));
-    std::stable_sort(of_event_.begin(), of_event_.end(),
-                     [](const Deed& a, const Deed& b) { return a.node < b.node; });
-    event.matters = std::exchange(has_changed_, false) || event.matters || !of_event_.empty();
-    if (event.matters) ++tick_.mattering;
-    if (!of_event_.empty()) event.text = event_sentence(of_event_);
-    for (Deed& deed : std::exchange(of_event_, {})) {
-      deed.event = tick_.events.size();
-      deeds_.push_back(std::move(deed));
-    }
-    tick_.events.push_back(std::move(event));
-  }
-
-  TickAccount finish(const sim::ClusterView& end) {
-    for (const sim::NodeView& node : end.nodes) {
-      const std::optional<analysis::NodeCopy>& start = nodes_[node.id].at_start;
-      tick_.nodes.push_back(
-          analysis::change_between(start ? &*start : nullptr, analysis::copy_of_node(node)));
-      for (TickValue& detail :
-           changed_details(nodes_[node.id].details_at_start, details_of(node, is_built_in_)))
-        tick_.details.push_back(std::move(detail));
-    }
-    sum_up_tick(tick_, deeds_, with_details_, end);
-    return std::move(tick_);
-  }
-
- private:
-  struct Watched {
-    std::optional<analysis::NodeCopy> at_start, latest;
-    std::vector<TickValue> details_at_start, details;
-    raft::Index from;
-
-    // The store of a running node changes only together with its applied index.
-    analysis::NodeCopy copy(const sim::NodeView& node) const {
-      return analysis::copy_of_node(node, from, node.state == sim::NodeState::kDown);
-    }
-  };
-
-  TickAccount tick_;
-  bool is_built_in_;
-  std::vector<raft::NodeId> with_details_;
-  std::optional<Deed> minor_;  // the event tells it only if it has no other deed
-  std::map<raft::NodeId, Watched> nodes_;
-  std::vector<Deed> deeds_, of_event_;
-  std::vector<SentEntries> sent_;
-  bool has_changed_ = false;
-};
 
 // Collects the facts of an event, and the answers that nodes give to clients in it.
 struct TickListener final : sim::FactSink, sim::Watchers, sim::NodeWatcher {
@@ -173,11 +38,6 @@ struct TickListener final : sim::FactSink, sim::Watchers, sim::NodeWatcher {
   std::deque<sim::Fact> facts;
   std::vector<sim::GivenAnswer> answers;
 };
-
-TickEvent::Kind kind_of_message(std::string_view type) {
-  return analysis::is_heartbeat_type(type) ? TickEvent::Kind::kHeartbeat
-                                           : TickEvent::Kind::kMessage;
-}
 
 // `after` has just handled `due`.
 TickEvent queued_event(const sim::Cluster& after, const sim::Due& due,
@@ -239,27 +99,48 @@ void add_what_happened(TickBuilder& builder, const sim::Cluster& after, const Ti
   }
 }
 
-// The trace has just played the line.
-void add_traced_line(TickBuilder& builder, const explain::TraceRun& trace) {
-  const check::TraceRecord& line = trace.line(trace.position());
-  const sim::Fact& fact = trace.facts().back();
-  TickEvent event{.at = {line.at, trace.position()}, .text = trace.words(fact).what};
-  if (fact.kind == sim::FactKind::kDurable) event.kind = TickEvent::Kind::kSync;
-  if (fact.kind == sim::FactKind::kCommand || line.of_tester)
-    event.kind = TickEvent::Kind::kCommand;
-  if (fact.kind == sim::FactKind::kReceive || fact.kind == sim::FactKind::kDrop)
-    event.kind = kind_of_message(line.type);
-  if (const sim::NodeView* const node = trace.view().node(line.node)) builder.compare(*node);
-  if (fact.kind == sim::FactKind::kSend) {
-    const bool has_entries = line.type == "append" && !line.entries.empty();
-    event.kind = TickEvent::Kind::kSend;
-    if (auto deed = deed_beside_aspects(fact)) builder.add(*std::move(deed));
-    event.matters = has_entries || fact.to.client != 0;
-    if (has_entries && fact.to.node != raft::kNoNode)
-      builder.sends(fact.from.node, fact.to.node, line.entries.front().index,
-                    line.entries.back().index);
+}  // namespace
+
+std::vector<TickValue> details_of(const sim::NodeView& node, bool is_built_in) {
+  using words::tr_later;
+  std::vector<TickValue> all;
+  const auto add = [&](const char* name, Value value, raft::NodeId follower = {}) {
+    all.push_back({.name = name, .after = std::move(value), .node = node.id, .follower = follower});
+  };
+  if (!node.unknown.leader) add(tr_later("leader"), Value::of(node.leader));
+  for (const sim::ProgressView& known : node.progress) {
+    add(tr_later("match"), Value::of(known.progress.match), known.node);
+    if (known.progress.next.value > 0)
+      add(tr_later("next"), Value::of(known.progress.next), known.node);
+    const std::string_view state =
+        scenario::word_for(scenario::kProgressWords, known.progress.state);
+    if (is_built_in && !node.options.is_figure_2())
+      add(tr_later("progress"), Value::word(state), known.node);
   }
-  builder.end_event(std::move(event));
+  if (!is_built_in) return all;
+  add(tr_later("votes granted"), Value::of(std::uint64_t{node.votes.granted.size()}));
+  add(tr_later("votes refused"), Value::of(std::uint64_t{node.votes.rejected.size()}));
+  add(tr_later("transfer target"), Value::of(node.transferee));
+  add(tr_later("making a snapshot"), Value::flag(node.making_snapshot));
+  add(tr_later("snapshot chunks"), Value::of(node.staged_chunks));
+  return all;
+}
+
+std::vector<TickValue> changed_details(const std::vector<TickValue>& before,
+                                       std::vector<TickValue> after) {
+  for (TickValue& now : after) {
+    for (const TickValue& was : before) {
+      if (was.follower == now.follower && std::string_view(was.name) == now.name)
+        now.before = was.after;
+    }
+  }
+  std::erase_if(after, [](const TickValue& one) { return !one.before || one.before == one.after; });
+  return after;
+}
+
+TickEvent::Kind kind_of_message(std::string_view type) {
+  return analysis::is_heartbeat_type(type) ? TickEvent::Kind::kHeartbeat
+                                           : TickEvent::Kind::kMessage;
 }
 
 bool begins_with_step(const sim::Position& to, const TickOptions& options) {
@@ -277,8 +158,6 @@ Status check_tick_size(const sim::Position& from, const sim::Position& to,
                          "explain --tick lists them.",
                          to.events - from.events)};
 }
-
-}  // namespace
 
 std::vector<ShownChange> shown_changes(const TickAccount& tick, const analysis::NodeChange& node,
                                        std::size_t most) {
@@ -335,24 +214,6 @@ Result<TickAccount> latest_tick(const session::Session& session, Rerun& rerun,
                                          : queued_event(copy, due, heard.facts));
   }
   return builder.finish(copy.nodes_view());
-}
-
-Result<TickAccount> latest_tick(explain::TraceRun& trace, const TickOptions& options) {
-  const std::size_t last = trace.position();
-  const sim::Position to{trace.now(), last};
-  std::size_t before = last;
-  while (before > 0 && trace.line(before).at >= start_of_tick(to.at)) --before;
-  if (begins_with_step(to, options)) before = static_cast<std::size_t>(options.stepped_from.events);
-  const sim::Position from{start_of_tick(to.at), before};
-  RAFT_TRY(check_tick_size(from, to, options));
-  trace.seek(before);
-  TickBuilder builder(trace.view(), from, to, false);
-  while (trace.position() < last) {
-    trace.seek(trace.position() + 1);
-    add_traced_line(builder, trace);
-  }
-  RAFT_TRY(trace.go_to(session::AtPosition{to}));
-  return builder.finish(trace.view());
 }
 
 }  // namespace step

@@ -69,8 +69,6 @@ sim::Instant start_of_tick(sim::Instant end);
 // Errors: kNotFound at the boot, kUnavailable for too many events, and those of Rerun::go_to().
 Result<TickAccount> latest_tick(const session::Session& session, Rerun& rerun,
                                 const TickOptions& options = {});
-// The trace moves back by one tick and then returns.
-Result<TickAccount> latest_tick(explain::TraceRun& trace, const TickOptions& options = {});
 
 // --- An account in words (tick_words.cc)
 

@@ -23,10 +23,9 @@ raftarium_library(why COLD
   repairs.cc
   requests.cc
   run_file.cc
-  trace_moment.cc
   unreported.cc
   values.cc
   walk.cc
   way_on.cc
 )
-target_link_libraries(why PUBLIC drawn experiment explain trace_run words session scenario sim)
+target_link_libraries(why PUBLIC drawn experiment explain words session scenario sim)

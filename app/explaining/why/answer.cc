@@ -5,6 +5,7 @@
 #include <functional>
 #include <utility>
 
+#include "app/explaining/why/answer_parts.h"
 #include "app/explaining/why/bearing.h"
 #include "app/explaining/why/breaches.h"
 #include "app/explaining/why/catching_up.h"
@@ -13,7 +14,6 @@
 #include "app/explaining/why/entries.h"
 #include "app/explaining/why/needs.h"
 #include "app/explaining/why/requests.h"
-#include "app/explaining/why/trace_moment.h"
 #include "app/explaining/why/unreported.h"
 #include "app/explaining/why/values.h"
 #include "app/simulation/analysis/facts.h"
@@ -109,7 +109,22 @@ void begin_before_write(decisions::Reader& reader, Answer& answer) {
   answer.chain.because = because_of(links);
 }
 
-// Errors: kNotFound if the question is about a decision that does not exist.
+// An entry that no log is known to have may be in one that the trace does not report.
+Result<Answer> answer_about_entry(const Moment& moment, Question& question) {
+  const Result<EntryId> meant = meant_entry(moment, question.entry, question.node);
+  if (meant) {
+    question.entry = *meant;
+    return answer_to(moment, question);
+  }
+  for (const NodeView& node : moment.view.nodes) {
+    if (const auto gap = unreported_entry(moment, node, question.entry.index))
+      return not_reported(*gap);
+  }
+  return meant.error();
+}
+
+}  // namespace
+
 Status add_chain(decisions::Reader reader, std::uint64_t event, const sim::ClusterView& view,
                  bool has_principles, Answer& answer) {
   reader.end_at(event);
@@ -145,20 +160,6 @@ Status add_chain(decisions::Reader reader, std::uint64_t event, const sim::Clust
   return ok();
 }
 
-// An entry that no log is known to have may be in one that the trace does not report.
-Result<Answer> answer_about_entry(const Moment& moment, Question& question) {
-  const Result<EntryId> meant = meant_entry(moment, question.entry, question.node);
-  if (meant) {
-    question.entry = *meant;
-    return answer_to(moment, question);
-  }
-  for (const NodeView& node : moment.view.nodes) {
-    if (const auto gap = unreported_entry(moment, node, question.entry.index))
-      return not_reported(*gap);
-  }
-  return meant.error();
-}
-
 Result<Answer> answer_at(const Moment& moment, Question question) {
   RAFT_TRY(check_names(moment, question));
   const bool names_entry =
@@ -170,7 +171,6 @@ Result<Answer> answer_at(const Moment& moment, Question question) {
   return found;
 }
 
-// `describe` gives a cause the words and the position of its fact.
 void collect_events(Answer& answer, const std::function<void(Cause&)>& describe) {
   std::vector<Cause>& events = answer.events;
   for (Cause& cause : events) {
@@ -187,8 +187,6 @@ void collect_events(Answer& answer, const std::function<void(Cause&)>& describe)
   const auto same = [](const Cause& a, const Cause& b) { return a.fact != 0 && a.fact == b.fact; };
   events.erase(std::unique(events.begin(), events.end(), same), events.end());
 }
-
-}  // namespace
 
 std::string_view standing_name(Standing standing) {
   constexpr std::array<std::string_view, 16> kNames = {
@@ -237,23 +235,6 @@ Result<Answer> answer_without_chain(session::Session& session, const Question& q
     cause.text = words::narrate(*analysis::find_fact(facts, cause.fact)).what;
   });
   add_difference(moment, session::differences_of(session), found);
-  return found;
-}
-
-Result<Answer> answer(const explain::TraceRun& trace, const Question& question) {
-  if (question.asks == Asks::kViolated) return answer_about_violation(trace);
-  const TraceMoment now(trace);
-  const Moment moment = now.moment();
-  RAFT_TRY_ASSIGN(Answer found, answer_at(moment, question));
-  found.goal.reset();
-  add_breaches(trace, found);
-  collect_events(found, [&trace](Cause& cause) {
-    cause.at.events = cause.fact;
-    cause.text = trace.words(*trace.fact(cause.fact)).what;
-  });
-  add_difference(moment, trace.differences(), found);
-  name_second_vote_once(trace, found);
-  RAFT_TRY(add_chain(trace.decisions(), trace.position(), moment.view, false, found));
   return found;
 }
 

@@ -12,10 +12,6 @@
 #include "app/simulation/scenario/predicate.h"
 #include "app/simulation/session/session.h"
 
-namespace explain {
-class TraceRun;
-}
-
 namespace why {
 
 // An event that an answer rests on. The user can go there.
@@ -98,8 +94,6 @@ Result<Answer> answer(session::Session& session, const Question& question,
 // The same for a caller that has a chain of its own.
 Result<Answer> answer_without_chain(session::Session& session, const Question& question,
                                     const std::optional<raft::MistakeSet>& acting);
-// The same for the current line of a trace. The answer has no goal.
-Result<Answer> answer(const explain::TraceRun& trace, const Question& question);
 
 words::Phrase sentence(const words::Phrase& clause);
 // Takes the chain's sentence out of an answer whose reason has said the same.

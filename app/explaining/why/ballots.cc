@@ -6,7 +6,10 @@
 namespace why {
 namespace {
 
-bool ignores(const raft::Event& event) { return event.kind == raft::EventKind::kMessageIgnored; }
+bool ignores(const raft::Event& event) {
+  return event.kind == raft::EventKind::kMessageIgnored ||
+         event.reason == raft::Reason::kLeaseNotExpired;
+}
 
 // False if the node had heard from no leader since it started.
 bool knew_a_leader(const Moment& moment, const Fact& refusal) {
@@ -40,7 +43,7 @@ Phrase refusal(const Moment& moment, const Fact& fact) {
     case raft::Reason::kLeaderHeard:
     case raft::Reason::kLeaseNotExpired:
       if (fact.role == raft::Role::kLeader) return because(phrase("it was the leader itself"));
-      if (!knew_a_leader(moment, fact))
+      if (!moment.is_trace() && !knew_a_leader(moment, fact))
         return because(phrase("it had just restarted, and a leader might still be alive"));
       return because(phrase("it believed that a leader was still alive"));
     case raft::Reason::kTermOlder:
@@ -120,7 +123,7 @@ NodeLine BallotWords::line(const NodeView& voter) const {
   const bool counted_no = election_.has_refusal(id);
   if (yes != nullptr && !counted_no) return after_yes(voter, *yes);
   const Fact* no = election_.no_of(id);
-  if (no != nullptr && !moment_.is_built_in()) {
+  if (no != nullptr && !moment_.is_built_in() && !ignores(no->core)) {
     return {id, Standing::kRefused, with_rule(phrase("{1} refused {2}", id, candidate), voter, *no),
             cause_of(no)};
   }

@@ -6,7 +6,7 @@
 #include "app/checking/drawn/occurrence.h"
 #include "app/checking/experiment/known_faults.h"
 #include "app/checking/experiment/script.h"
-#include "app/addons/own_raft/trace_run/trace_run.h"
+#include "app/explaining/why/answer_parts.h"
 #include "app/explaining/why/moment.h"
 #include "app/simulation/session/own_program.h"
 
@@ -24,13 +24,7 @@ const check::Violation* first_violation(const session::Session& session) {
   return nullptr;
 }
 
-const check::Violation* first_violation(const explain::TraceRun& trace) {
-  for (const check::Violation& violation : trace.report().violations) {
-    const bool past = violation.later.id != 0 && violation.later.id <= trace.position();
-    if (past && violation.property != check::Property::kLiveness) return &violation;
-  }
-  return nullptr;
-}
+}  // namespace
 
 void add_violation(const check::Violation& violation, sim::Position at, Answer& answer) {
   answer.breaches.push_back(phrase("this run violated {1} at tick {2}",
@@ -38,8 +32,6 @@ void add_violation(const check::Violation& violation, sim::Position at, Answer& 
                                    tick_text(violation.at)));
   answer.events.push_back(violation_event(violation, at));
 }
-
-}  // namespace
 
 Phrase violation_words(const check::Violation& violation) {
   return phrase("this run violated {1} at tick {2}: {3}", check::property_name(violation.property),
@@ -85,21 +77,6 @@ void add_breaches(const session::Session& session, const std::optional<raft::Mis
     answer.events.push_back(
         {{command.at.at, command.at.events + 1}, 0, Phrase::as_is(command.line)});
   }
-}
-
-void add_breaches(const explain::TraceRun& trace, Answer& answer) {
-  if (const check::Violation* first = first_violation(trace))
-    add_violation(*first, {first->at, first->later.id}, answer);
-}
-
-void name_second_vote_once(const explain::TraceRun& trace, Answer& answer) {
-  const check::Violation* first = first_violation(trace);
-  if (first == nullptr || first->property != check::Property::kVoteOnce || !answer.difference)
-    return;
-  Difference& difference = *answer.difference;
-  if (difference.name != "second-vote" || difference.cause.at.events != first->later.id) return;
-  difference.text = violation_words(*first);
-  answer.breaches.clear();
 }
 
 }  // namespace why

@@ -19,9 +19,5 @@ Cause violation_event(const check::Violation& violation, sim::Position at);
 // `acting` is as for answer().
 void add_breaches(const session::Session& session, const std::optional<raft::MistakeSet>& acting,
                   Answer& answer);
-void add_breaches(const explain::TraceRun& trace, Answer& answer);
-// In a trace, a second vote is both a violation and a difference. If the answer begins with both,
-// this gives the difference the violation's sentence, and removes that from the breaches.
-void name_second_vote_once(const explain::TraceRun& trace, Answer& answer);
 
 }  // namespace why

@@ -6,7 +6,7 @@
 #include <variant>
 
 #include "app/checking/experiment/same_violation.h"
-#include "app/addons/own_raft/trace_run/trace_run.h"
+#include "app/explaining/why/answer_parts.h"
 #include "app/explaining/why/breaches.h"
 #include "app/explaining/why/moment.h"
 #include "app/simulation/checks/earlier_faults.h"
@@ -19,28 +19,6 @@ namespace {
 
 using experiment::Finding;
 using experiment::SearchState;
-
-Answer nothing_violated(sim::Instant now) {
-  return {.question = {Asks::kViolated},
-          .holds = false,
-          .reason = phrase("the checks have found no violation up to tick {1}", tick_text(now))};
-}
-
-// `now` is the current event. The answer also names the first proven difference that came before.
-Answer violation_answer(const check::Violation& violation, sim::Position at, std::uint64_t now,
-                        const std::vector<check::Difference>& differences) {
-  Answer answer{.question = {Asks::kViolated}, .reason = violation_words(violation)};
-  for (const check::Difference& one : differences) {
-    if (one.suspicion || one.at.events > at.events || one.evidence.events > now ||
-        one.text == violation.text)
-      continue;
-    answer.events.push_back({one.at, 0, phrase("{1} differs from Raft's rules here", one.node)});
-    answer.difference = {one.name, one.node, false, one.text, answer.events.front()};
-    break;
-  }
-  answer.events.push_back(violation_event(violation, at));
-  return answer;
-}
 
 Phrase enough_words(std::size_t enough, std::size_t commands) {
   if (enough == 0) return phrase("it happens without any command");
@@ -95,6 +73,27 @@ Phrase timing_words(const Finding& finding) {
 
 }  // namespace
 
+Answer nothing_violated(sim::Instant now) {
+  return {.question = {Asks::kViolated},
+          .holds = false,
+          .reason = phrase("the checks have found no violation up to tick {1}", tick_text(now))};
+}
+
+Answer violation_answer(const check::Violation& violation, sim::Position at, std::uint64_t now,
+                        const std::vector<check::Difference>& differences) {
+  Answer answer{.question = {Asks::kViolated}, .reason = violation_words(violation)};
+  for (const check::Difference& one : differences) {
+    if (one.suspicion || one.at.events > at.events || one.evidence.events > now ||
+        one.text == violation.text)
+      continue;
+    answer.events.push_back({one.at, 0, phrase("{1} differs from Raft's rules here", one.node)});
+    answer.difference = {one.name, one.node, false, one.text, answer.events.front()};
+    break;
+  }
+  answer.events.push_back(violation_event(violation, at));
+  return answer;
+}
+
 const check::Violation* violation_in_question(const session::Session& session) {
   const check::Violation* ordered = nullptr;
   for (const check::Violation& violation : session.violations()) {
@@ -113,23 +112,6 @@ Answer answer_about_violation(const session::Session& session) {
   Answer answer = nothing_violated(session.position().at);
   const session::HistoryKnown& history = session.history_known();
   if (history.upto < session.position().events || !history.undecided.empty())
-    answer.more.push_back(phrase("not all checks could be made"));
-  return answer;
-}
-
-Answer answer_about_violation(const explain::TraceRun& trace) {
-  for (check::Violation violation : trace.report().violations) {
-    const std::uint64_t line = violation.later.id;
-    if (line == 0 || line > trace.position()) continue;
-    violation.text = check::text_with_earlier_faults(violation);
-    Answer answer =
-        violation_answer(violation, {violation.at, line}, trace.position(), trace.differences());
-    answer.more.push_back(
-        phrase("a trace cannot be played again, so no experiment can find the cause"));
-    return answer;
-  }
-  Answer answer = nothing_violated(trace.view().position.at);
-  if (trace.report().checked.size() < check::kProperties)
     answer.more.push_back(phrase("not all checks could be made"));
   return answer;
 }

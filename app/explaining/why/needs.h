@@ -15,7 +15,6 @@ namespace why {
 const check::Violation* violation_in_question(const session::Session& session);
 
 Answer answer_about_violation(const session::Session& session);
-Answer answer_about_violation(const explain::TraceRun& trace);
 
 std::unique_ptr<experiment::Search> search_for_needs(const session::Session& session,
                                                      const check::Violation& violation,

@@ -1,5 +1,5 @@
 # Under Node.js, app/front_ends/node has other files in their place.
-set(on_desktops cmd_bench.cc cmd_menu.cc cmd_room.cc system.cc)
+set(on_desktops cmd_bench.cc cmd_menu.cc system.cc)
 if(EMSCRIPTEN)
   set(on_desktops)
 endif()
@@ -11,10 +11,7 @@ raftarium_library(raftarium_cli COLD
   arguments.cc
   cli.cc
   cmd_branches.cc
-  cmd_check.cc
   cmd_class.cc
-  cmd_core.cc
-  cmd_core_calls.cc
   cmd_disk.cc
   cmd_disk_show.cc
   cmd_examples.cc
@@ -32,7 +29,6 @@ raftarium_library(raftarium_cli COLD
   cmd_replay.cc
   cmd_run.cc
   cmd_story.cc
-  cmd_view.cc
   cmd_why.cc
   explain_source.cc
   decisions_output.cc
@@ -43,25 +39,24 @@ raftarium_library(raftarium_cli COLD
   opened.cc
   options.cc
   output.cc
-  printed_files.cc
+  reference.cc
   run_report.cc
   run_seeds.cc
   story_output.cc
   tick_output.cc
-  trace_report.cc
   why_failed.cc
   why_output.cc
   written_files.cc
   ${on_desktops})
 target_link_libraries(raftarium_cli
   PUBLIC readers session
-  PRIVATE core_check drawn exercise_files file_kinds fuzz explore exporter interact lesson os own_lecture pages progress puzzle script step story_cards why)
+  PRIVATE drawn exercise_files file_kinds fuzz explore exporter interact lesson os own_lecture pages progress puzzle script step story_cards why)
 target_compile_definitions(raftarium_cli PRIVATE RAFTARIUM_VERSION="${PROJECT_VERSION}")
 if(EMSCRIPTEN)
   target_compile_definitions(raftarium_cli PRIVATE RAFTARIUM_HAS_WINDOW)
   return()
 endif()
-target_link_libraries(raftarium_cli PRIVATE bench desk network)
+target_link_libraries(raftarium_cli PRIVATE bench)
 # The window and its pictures, where this build has them.
 if(TARGET ui)
   target_link_libraries(raftarium_cli PRIVATE ui)

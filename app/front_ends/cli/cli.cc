@@ -34,6 +34,8 @@ Exit unknown_command(const std::string& word) {
 }
 
 Exit run_spec(const CommandSpec& command, const std::vector<std::string>& words) {
+  if (command.handler == nullptr)
+    return fail(Exit::kUsage, std::string(command.name) + ": " + std::string(command.summary));
   const auto arguments = Arguments::parse(command, words);
   if (!arguments) {
     return fail(Exit::kUsage,

@@ -5,8 +5,8 @@
 
 #include "app/explaining/step/account.h"
 #include "app/explaining/step/findings.h"
+#include "app/explaining/step/open_trace.h"
 #include "app/explaining/step/stops.h"
-#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/front_ends/cli/account_output.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/decisions_output.h"
@@ -98,7 +98,7 @@ Exit show_tick(const Arguments& arguments, const Result<step::TickAccount>& tick
 // `finder` has searched the whole run, or is null if the run has no differences to find.
 Result<Exit> show_account(const Arguments& arguments, Result<step::Account> account,
                           const std::vector<check::Violation>& violations,
-                          const step::HitFinder* finder, const explain::TraceRun* trace,
+                          const step::HitFinder* finder, const explain::Trace* trace,
                           Sourced source) {
   if (!account) return fail_to_account(account.error());
   Explained explained{*std::move(account)};
@@ -126,7 +126,8 @@ Result<Exit> explain_trace(const Arguments& arguments, const std::string& file,
           "a predicate needs a recording or a scenario; for a trace, --hits takes a stop from "
           "explain --help");
   }
-  RAFT_TRY_ASSIGN(explain::TraceRun trace, or_file_error(explain::TraceRun::open(file)));
+  RAFT_TRY_ASSIGN(const auto opened, or_file_error(explain::open_trace(file)));
+  explain::Trace& trace = *opened;
   const words::ServerNumbers numbers(trace.first_server());
   if (const Status there = trace.go_to(target); !there) return usage_error(there.error().message);
   if (lists_decisions(arguments))
@@ -138,10 +139,10 @@ Result<Exit> explain_trace(const Arguments& arguments, const std::string& file,
         arguments, finder, named->stops,
         "no line of this trace shows such events; docs/trace-your-own.md says what to print");
   }
-  if (arguments.has("--tick")) return show_tick(arguments, step::latest_tick(trace), finder);
+  if (arguments.has("--tick")) return show_tick(arguments, trace.latest_tick({}), finder);
   RAFT_TRY_ASSIGN(Sourced source, source_asked_for(arguments, trace));
-  return show_account(arguments, step::latest_line(trace), trace.report().violations, &finder,
-                      &trace, std::move(source));
+  return show_account(arguments, trace.latest_account(), trace.report().violations, &finder, &trace,
+                      std::move(source));
 }
 
 Result<Exit> explain_run(const Arguments& arguments, session::Session& session) {

@@ -5,7 +5,7 @@
 #include "app/checking/experiment/known_faults.h"
 #include "app/checking/experiment/same_course.h"
 #include "app/checking/fuzz/healing.h"
-#include "app/addons/own_raft/trace_run/trace_run.h"
+#include "app/explaining/step/open_trace.h"
 #include "app/explaining/why/needs.h"
 #include "app/explaining/why/run_file.h"
 #include "app/front_ends/cli/arguments.h"
@@ -166,11 +166,12 @@ Result<why::Question> question_in(const Arguments& arguments, raft::NodeId leade
 Result<Exit> ask_trace(const Arguments& arguments, const std::string& file,
                        const session::Target& target, const std::string& out) {
   if (arguments.has("--core")) return usage_error("--core needs a recording or a scenario");
-  RAFT_TRY_ASSIGN(explain::TraceRun trace, or_file_error(explain::TraceRun::open(file)));
+  RAFT_TRY_ASSIGN(const auto opened, or_file_error(explain::open_trace(file)));
+  explain::Trace& trace = *opened;
   const words::ServerNumbers numbers(trace.first_server());
   RAFT_TRY(or_usage_error(trace.go_to(target)));
   RAFT_TRY_ASSIGN(const why::Question question, question_in(arguments, trace.view().leader));
-  RAFT_TRY_ASSIGN(const why::Answer answer, or_usage_error(why::answer(trace, question)));
+  RAFT_TRY_ASSIGN(const why::Answer answer, or_usage_error(trace.answer(question)));
   if (question.asks == why::Asks::kViolated) {
     print_needs(arguments, answer, nullptr);
   } else {

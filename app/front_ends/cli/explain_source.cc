@@ -98,10 +98,10 @@ Result<Sourced> source_asked_for(const Arguments& arguments, const session::Sess
   return Sourced(std::move(lines));
 }
 
-Result<Sourced> source_asked_for(const Arguments& arguments, const explain::TraceRun& trace) {
+Result<Sourced> source_asked_for(const Arguments& arguments, const explain::Trace& trace) {
   if (!arguments.has("--source")) return Sourced();
   RAFT_TRY_ASSIGN(const std::string folder, source_folder(arguments));
-  return Sourced(step::LineFinder().latest(trace, folder, kSourceRows));
+  return Sourced(trace.latest_source(folder, kSourceRows));
 }
 
 json::Object source_json(const step::OwnLines& lines) {

@@ -3,6 +3,7 @@
 
 #include <optional>
 
+#include "app/explaining/explain/trace.h"
 #include "app/explaining/step/account.h"
 #include "app/explaining/step/own_lines.h"
 #include "app/front_ends/cli/arguments.h"
@@ -15,7 +16,7 @@ namespace cli {
 using Sourced = std::optional<step::OwnLines>;
 Result<Sourced> source_asked_for(const Arguments& arguments, const session::Session& session,
                                  const step::Account& account, step::Blame blame);
-Result<Sourced> source_asked_for(const Arguments& arguments, const explain::TraceRun& trace);
+Result<Sourced> source_asked_for(const Arguments& arguments, const explain::Trace& trace);
 
 json::Object source_json(const step::OwnLines& lines);
 void print_source(const step::OwnLines& lines);

@@ -5,7 +5,7 @@
 
 #include "app/explaining/script/reason.h"
 #include "app/explaining/script/trials.h"
-#include "app/explaining/step/own_lines.h"
+#include "app/explaining/step/shell_line.h"
 #include "app/explaining/why/expected.h"
 #include "app/front_ends/cli/output.h"
 

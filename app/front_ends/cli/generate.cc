@@ -7,6 +7,7 @@
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/options.h"
 #include "app/front_ends/cli/output.h"
+#include "app/front_ends/cli/reference.h"
 #include "raft/mistakes.h"
 
 namespace cli {
@@ -260,7 +261,8 @@ Result<std::string> generate(std::string_view kind, std::string_view version) {
   if (kind == "man") return manual(version);
   if (kind == "bash") return bash();
   if (kind == "zsh") return zsh();
-  return bad_value("--generate", "man, bash or zsh", std::string(kind));
+  if (kind == "reference") return reference();
+  return bad_value("--generate", "man, bash, zsh or reference", std::string(kind));
 }
 
 }  // namespace cli

@@ -1,4 +1,4 @@
-// Generates the man page and the shell completions from the table of commands, for use in packages.
+// Generates the man page, the shell completions and docs/reference.md from the program's tables.
 #pragma once
 
 #include <string>
@@ -8,7 +8,7 @@
 
 namespace cli {
 
-// `kind` is "man", "bash" or "zsh". Errors: kInvalidArgument for any other kind.
+// `kind` is "man", "bash", "zsh" or "reference". Errors: kInvalidArgument for any other kind.
 Result<std::string> generate(std::string_view kind, std::string_view version);
 
 }  // namespace cli

@@ -17,15 +17,6 @@ constexpr std::array kWindowOptions = {
                "room` prints"},
 };
 
-constexpr std::array kRoomOptions = {
-    OptionSpec{"--listen", "HOST:PORT", "where to listen; port 0 picks a free one"},
-    OptionSpec{"--address", "URL",
-               "the address for phones, if they come through a proxy or by another name"},
-    OptionSpec{"--page", "URL",
-               "with a lecture: the Raftarium page that opens the runs that students take home"},
-    OptionSpec{"--language", "L", "with a lecture: the language, en or zh"},
-};
-
 constexpr std::array kRunOptions = {
     OptionSpec{"--seed", "S", "use this seed instead of the file's"},
     OptionSpec{"--seeds", "A..B", "run it with each of these seeds, and print a verdict for each"},
@@ -182,26 +173,8 @@ constexpr std::array kShotOptions = {
     OptionSpec{"--core", "CMD", "your own Raft: it plays a scenario, and Step shows its lines"},
 };
 
-constexpr std::array kCheckOptions = {
-    OptionSpec{"--absent", "TEXT",
-               "the value that a read of a missing key returns, such as '' (default null)"},
-    OptionSpec{"--strict", "", "also exit with 5 if the check cannot decide"},
-    OptionSpec{"--json", "", "print {\"linearizable\":true|false|null,\"key\":…}"},
-};
-
 constexpr std::array kInteractOptions = {
     OptionSpec{"--trace", "", "print what the cores did as a trace for `raftarium view`"},
-};
-
-constexpr std::array kViewOptions = {
-    OptionSpec{"--check", "", "make the checks and print a report, without a window"},
-    OptionSpec{"--rules", "FILE",
-               "read a printed log with these rules, or with the built-in dslogs (MIT labs) or "
-               "etcd; without a log, print the rules"},
-    OptionSpec{"--run", "N",
-               "take the N-th run in the file (default: the last; with --check, all)"},
-    OptionSpec{"--out", "OUT.jsonl",
-               "write the run as one trace for other commands, without a window"},
 };
 
 constexpr std::array kExtractOptions = {
@@ -291,26 +264,6 @@ constexpr std::array kShrinkOptions = {
     OptionSpec{"--out", "OUT.raftrec", "save the result here (default FILE.min.raftrec)"},
 };
 
-constexpr std::array kCoreCheckOptions = {
-    OptionSpec{"--lab", "", "check only what the labs of MIT's 6.5840 ask for"},
-    OptionSpec{"--part", "P",
-               "check only this part: 2AA, 2AB, 2AC, 2C or 3A; with --lab, 3A to 3D"},
-    OptionSpec{"--only", "NAME",
-               "check only this behaviour or group of small cases, such as late-append"},
-    OptionSpec{"--thorough", "", "try all small cases, which takes minutes"},
-    OptionSpec{"--out", "DIR", "save a recording of each failure in this folder"},
-    OptionSpec{"--json", "", "print a line of JSON per behaviour and per group of small cases"},
-};
-
-constexpr std::array kCoreCallsOptions = {
-    OptionSpec{"--at", "POS", "the last event up to a tick, event:N, bookmark:TEXT or end"},
-    OptionSpec{"--out", "OUT.calls", "where to write the calls (default: n1.calls for n1)"},
-    OptionSpec{"--node", "nX", "the node, if the event calls several"},
-    OptionSpec{"--core", "CMD", "your own Raft: it runs a scenario, and is the one to debug"},
-    OptionSpec{"--vs-code", "", "also print a configuration for VS Code"},
-    OptionSpec{"--json", "", "print the result as JSON"},
-};
-
 constexpr std::array kLessonListOptions = {
     OptionSpec{"--lang", "L", "the language: en (default) or zh"},
     OptionSpec{"--search", "WORDS", "list the lessons and steps that have these words"},
@@ -369,9 +322,9 @@ constexpr std::array kExportOptions = {
     OptionSpec{
         "--close-up", "WHAT",
         "draw the inside of a node (n3), a message (m12), or a link's oldest message ('n2->n1')"},
-    OptionSpec{
-        "--size", "WxH",
-        "the size in pixels (default 1600x1000; for films 1280x720; for --pdf A4 landscape)"},
+    OptionSpec{"--size", "WxH",
+               "the size in pixels (default 1600x1000; for films 1280x720, but 960x540 for a "
+               "lesson's GIF; for --pdf A4 landscape)"},
     OptionSpec{"--theme", "T",
                "dark (default; light for --pdf, --slides and --view class), light or projector"},
     OptionSpec{"--fps", "N", "pictures per second in a film (default 25)"},
@@ -448,8 +401,6 @@ constexpr std::array kCommands = {
     CommandSpec{"lesson report", "FILE|DIR...", "summarise the answers that a class has handed in",
                 "raftarium lesson report handed-in", kLessonReportOptions, 1, 10000,
                 lesson_report_command},
-    CommandSpec{"room", "[LECTURE] --listen HOST:PORT", "let a class vote with its phones",
-                "raftarium room lecture --listen 0.0.0.0:7080", kRoomOptions, 0, 1, room_command},
     CommandSpec{"example",
                 "[NAME [COPY]]",
                 "list the example files, or copy one into this folder",
@@ -458,26 +409,6 @@ constexpr std::array kCommands = {
                 0,
                 2,
                 example_command},
-    CommandSpec{"core check", "CMD", "test your own core against Raft's rules",
-                "raftarium core check \"python3 my_raft.py\" --out failures", kCoreCheckOptions, 1,
-                100, core_check_command},
-    CommandSpec{"core calls", "FILE", "write the calls to your core up to an event, for a debugger",
-                "raftarium core calls my.raftrec --at event:151 --out n1.calls", kCoreCallsOptions,
-                1, 1, core_calls_command},
-    CommandSpec{"lab",
-                "test|debug|core|class [OPTIONS]",
-                "find mistakes in your lab of 6.5840 or TinyKV",
-                "raftarium lab test -run 3C -seeds 100",
-                {},
-                1,
-                1000,
-                lab_command,
-                true},
-    CommandSpec{"view", "TRACE.jsonl...",
-                "show or check the trace or log of any Raft implementation",
-                "raftarium view --check trace.jsonl", kViewOptions, 0, 1000, view_command},
-    CommandSpec{"check", "FILE.jsonl", "check a history for linearizability",
-                "raftarium check history.jsonl", kCheckOptions, 1, 1, check_command},
     CommandSpec{"fuzz", "--seeds A..B", "play many runs with random faults, and check each",
                 "raftarium fuzz --seeds 1..100 --out failures", kFuzzOptions, 0, 0, fuzz_command},
     CommandSpec{"shrink", "FILE.raftrec", "find the smallest run that still fails",
@@ -559,10 +490,22 @@ std::string command_line(const CommandSpec& command) {
 
 }  // namespace
 
-std::span<const CommandSpec> commands() { return kCommands; }
+std::span<const CommandSpec> commands() {
+  static const std::vector<CommandSpec> kAll = [] {
+    std::vector<CommandSpec> all;
+    const auto add = [&all](auto more) { all.insert(all.end(), more.begin(), more.end()); };
+    for (const CommandSpec& command : kCommands) {
+      if (command.name == "example") add(room_commands());
+      if (command.name == "fuzz") add(own_raft_commands());
+      all.push_back(command);
+    }
+    return all;
+  }();
+  return kAll;
+}
 
 const CommandSpec* find_command(std::string_view name) {
-  for (const CommandSpec& command : kCommands) {
+  for (const CommandSpec& command : commands()) {
     if (!command.name.empty() && command.name == name) return &command;
   }
   return nullptr;
@@ -578,7 +521,7 @@ const OptionSpec* find_option(const CommandSpec& command, std::string_view name)
 std::vector<std::string> family(std::string_view word) {
   const std::string prefix = std::string(word) + " ";
   std::vector<std::string> out;
-  for (const CommandSpec& command : kCommands) {
+  for (const CommandSpec& command : commands()) {
     if (command.name.starts_with(prefix)) out.emplace_back(command.name.substr(prefix.size()));
   }
   return out;
@@ -591,7 +534,7 @@ std::string full_name(const CommandSpec& command) {
 std::string family_help(std::string_view word) {
   std::string out = "usage: raftarium " + std::string(word) + " COMMAND [...]\n\ncommands\n";
   std::string example;
-  for (const CommandSpec& command : kCommands) {
+  for (const CommandSpec& command : commands()) {
     if (command.name.substr(0, command.name.find(' ')) != word) continue;
     if (example.empty()) example = command.example;
     out += command_line(command);
@@ -607,7 +550,7 @@ std::string general_help() {
       "Raftarium: a cluster of Raft nodes in a glass tank\n\n"
       "usage: raftarium [FILE|FOLDER]      open the window\n"
       "       raftarium COMMAND [...]      see raftarium COMMAND --help\n";
-  for (const CommandSpec& command : kCommands) {
+  for (const CommandSpec& command : commands()) {
     for (const Group& group : kGroups) {
       if (group.first == command.name) out += "\ncommands to " + std::string(group.title) + "\n";
     }

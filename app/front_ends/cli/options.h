@@ -32,13 +32,16 @@ struct CommandSpec {
   std::span<const OptionSpec> options;
   std::size_t fewest = 0;  // limits on the number of arguments besides the options
   std::size_t most = 0;
-  Handler handler = nullptr;   // never null
+  Handler handler = nullptr;   // null: its add-on is left out, and `summary` says so
   bool passes_on = false;      // all words after the first are for another program
   std::string_view details{};  // more lines for the command's help
 };
 
 // Returns the entry for the window, and then the commands in the order of the help.
 std::span<const CommandSpec> commands();
+// The add-ons define these. For one that is left out, the commands have no handler.
+std::span<const CommandSpec> own_raft_commands();
+std::span<const CommandSpec> room_commands();
 const CommandSpec* find_command(std::string_view name);
 const OptionSpec* find_option(const CommandSpec& command, std::string_view name);
 
@@ -54,9 +57,7 @@ std::string family_help(std::string_view word);
 std::string command_help(const CommandSpec& command);
 
 Result<Exit> run_command(const Arguments& arguments);
-Result<Exit> check_command(const Arguments& arguments);
 Result<Exit> interact_command(const Arguments& arguments);
-Result<Exit> view_command(const Arguments& arguments);
 Result<Exit> branches_command(const Arguments& arguments);
 Result<Exit> explain_command(const Arguments& arguments);
 Result<Exit> why_command(const Arguments& arguments);
@@ -80,14 +81,15 @@ Result<Exit> lesson_check_command(const Arguments& arguments);
 Result<Exit> lesson_play_command(const Arguments& arguments);
 Result<Exit> lesson_hand_in_command(const Arguments& arguments);
 Result<Exit> lesson_report_command(const Arguments& arguments);
-Result<Exit> room_command(const Arguments& arguments);
 Result<Exit> fuzz_command(const Arguments& arguments);
 Result<Exit> explore_command(const Arguments& arguments);
 Result<Exit> shrink_command(const Arguments& arguments);
-Result<Exit> core_calls_command(const Arguments& arguments);
-Result<Exit> core_check_command(const Arguments& arguments);
-Result<Exit> lab_command(const Arguments& arguments);
 Result<Exit> menu_command(const Arguments& arguments);
+// Reads a file that comes with the program, such as "lab/lab.go".
+struct ExampleFile {
+  std::string path, bytes;
+};
+Result<ExampleFile> read_example(const std::string& name);
 Result<Exit> example_command(const Arguments& arguments);
 Result<Exit> bench_command(const Arguments& arguments);
 Result<Exit> window_command(const Arguments& arguments);

@@ -3,8 +3,8 @@
 #include <iostream>
 #include <iterator>
 
-#include "app/checking/readers/history_file.h"
-#include "app/checking/readers/trace_file.h"
+#include "app/checking/readers/history_write.h"
+#include "app/checking/readers/trace_write.h"
 #include "app/front_ends/cli/output.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/checks/history.h"

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string>
 
-#include "app/explaining/step/own_lines.h"
+#include "app/explaining/step/shell_line.h"
 
 namespace cli {
 

@@ -3,10 +3,6 @@
 
 namespace cli {
 
-Result<Exit> room_command(const Arguments& /*arguments*/) {
-  return file_error("the npm package cannot open a room; the desktop program can");
-}
-
 Result<Exit> menu_command(const Arguments& /*arguments*/) {
   return file_error("the npm package has no menu entry; the desktop program has");
 }

@@ -7,7 +7,7 @@ target_link_options(live_page INTERFACE -O2
   -sEXPORTED_FUNCTIONS=_malloc,_free -sEXIT_RUNTIME=0 -sDYNAMIC_EXECUTION=0 --no-entry)
 
 # The whole program, with the window.
-add_executable(raftarium_web class_state.cc description.cc input.cc kept_lectures.cc main.cc outside.cc page_writer.cc room_line.cc start_page.cc
+add_executable(raftarium_web class_state.cc description.cc input.cc kept_lectures.cc main.cc outside.cc page_writer.cc start_page.cc
   tab_state.cc ${PROJECT_SOURCE_DIR}/app/front_ends/window/platform/gl_renderer.cc)
 target_link_libraries(raftarium_web PRIVATE live_page ui raftarium_warnings)
 target_link_options(raftarium_web PRIVATE -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2

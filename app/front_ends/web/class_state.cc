@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "app/front_ends/window/app.h"
-#include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
+#include "app/front_ends/window/features/lectures/phones.h"
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/simulation/own_core/base64.h"
 #include "app/simulation/session/link.h"
@@ -58,15 +58,15 @@ bool restore_missing_file(const std::string& path, const std::string& bytes) {
 std::string class_state(ui::App& app) {
   ui::Lecture& lecture = app.part<ui::Lecture>();
   const presenting::Lecture* const now = lecture.now();
-  const room::Memory memory = app.part<ui::Classroom>().memory();
-  if (now == nullptr && memory.lecture.empty() && memory.polls.empty()) return "";
+  const std::string memory = app.part<ui::Phones>().memory();
+  if (now == nullptr && memory.empty()) return "";
   ui::UiState& state = app.state();
   const bool free_play =
       now != nullptr && now->improvises() && app.part<ui::Guide>().lesson() == nullptr;
   std::ostringstream out;
   out << state.shown.has(ui::Show::kNotes) << ' ' << state.shown.has(ui::Show::kDemo) << ' '
       << state.own<ui::HallState>().black << ' ' << free_play << ' ' << lecture.seconds()
-      << std::quoted(room::to_json(memory));
+      << std::quoted(memory);
   for (const presenting::Lecture* one : {lecture.waiting(), now}) {
     if (one != nullptr) write_lecture_place(out, *one);
   }
@@ -79,9 +79,8 @@ void restore_class(ui::App& app, const std::string& state) {
   std::int64_t seconds = 0;
   std::string json, line;
   in >> notes >> demo >> black >> free_play >> seconds >> std::quoted(json);
-  Result<room::Memory> memory = room::from_json<room::Memory>(json);
-  if (!memory) return;
-  app.part<ui::Classroom>().recall(*std::move(memory));
+  if (!in) return;
+  app.part<ui::Phones>().recall(json);
   const sim::Position at = app.session().position();
   const std::string run = session::link_fragment(app.session().recording(), at);
   ui::Lecture& lecture = app.part<ui::Lecture>();

@@ -22,6 +22,7 @@
 #include "app/front_ends/web/learning_store.h"
 #include "app/front_ends/web/tab_state.h"
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/common/core_in_shell.h"
 #include "app/front_ends/window/common/recovering.h"
 #include "app/front_ends/window/features/draw_logs/setting_up.h"
 #include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
@@ -29,7 +30,6 @@
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/lessons/learning.h"
 #include "app/front_ends/window/features/lessons/puzzling.h"
-#include "app/front_ends/window/features/own_core/own_cores.h"
 #include "app/front_ends/window/features/step/scenario/scenario_file.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/front_ends/window/features/story/storytelling.h"
@@ -40,6 +40,7 @@
 #include "app/front_ends/window/widgets/clipboard.h"
 #include "app/front_ends/window/widgets/key_names.h"
 #include "app/front_ends/window/widgets/text_field.h"
+#include "app/simulation/own_core/process.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/link.h"
@@ -229,7 +230,7 @@ Status open_from_terminal(const std::string& path, const std::string& position, 
     return ok();
   }
   const sim::ClusterConfig usual;
-  return app.part<ui::OwnCores>().start(core, usual.seed, usual.nodes);
+  return app.part<ui::CoreInShell>().start(core, usual.seed, usual.nodes);
 }
 
 // A script that calls raftarium.open() expects the whole run or an error, and no editor.

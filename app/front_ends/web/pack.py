@@ -21,7 +21,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 
-from unused_texts import without_unused_texts
+from unused_texts import ENTRIES, without_unused_texts
 
 ROOT = Path(__file__).resolve().parents[3]
 sys.path.insert(0, str(ROOT / "scripts/tools"))
@@ -62,7 +62,7 @@ def cut(face: Path, to: Path, *what: str) -> bytes:
 
 
 def fonts() -> dict[str, bytes]:
-    spoken = (ROOT / "app/support/words/zh.txt").read_text(encoding="utf-8")
+    spoken = "".join(entry.chinese for entry in ENTRIES)
     spoken += "".join(path.read_text(encoding="utf-8") for path in (ROOT / "docs").glob("*.md"))
     for pattern in ("lessons/zh/*.md", "lessons/zh/*.playlist", "assets/puzzles/zh/*.md"):
         spoken += "".join(path.read_text(encoding="utf-8") for path in sorted(ROOT.glob(pattern)))

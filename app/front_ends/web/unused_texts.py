@@ -3,17 +3,21 @@
 The lessons' program needs only a third of them, and none on an English page.
 """
 
-import re
 import sys
 from pathlib import Path
 
 APP = Path(__file__).resolve().parents[2]
-TABLE = APP / "support/words/zh.txt"
-NOT_LINKED = [APP / "classroom", APP / "front_ends/cli", APP / "front_ends/window"]
+sys.path.insert(0, str(APP / "support/words"))
+
+from catalogs import catalogs, entries_in  # noqa: E402
+
+NOT_LINKED = [APP / "addons/room", APP / "addons/own_raft/cli", APP / "addons/own_raft/window", APP / "front_ends/cli",
+              APP / "front_ends/window"]
 # The compiler may turn a shorter text into numbers, and then no search in the program finds it.
 SHORTEST = 17
-# The program has the English of this section of the table, but never translates it. An empty line ends a section.
-ERRORS = re.compile(rb"^# Errors of the parser and of commands\n(?:.+\n)*", re.M)
+# The program has the English of an entry with this comment, but never translates it.
+NEVER_TRANSLATED = "The lessons' pages show this in English."
+ENTRIES = [entry for path in catalogs(APP.parent) for entry in entries_in((APP.parent / path).read_text(encoding="utf-8"))]
 
 
 def unlinked_texts() -> set[bytes]:
@@ -28,19 +32,19 @@ def unlinked_texts() -> set[bytes]:
 
 
 def without_unused_texts(wasm: bytes, language: str) -> bytes:
-    """Fills the table up with empty lines, so nothing else in the program moves. They compress to almost nothing."""
-    table = TABLE.read_bytes()
+    """Fills the table up with zero bytes, so nothing else in the program moves. They compress to almost nothing."""
+    # The table in the program has zero bytes at its two ends, too, but the linker may have left those out.
+    table = "".join(f"{entry.english}\0{entry.chinese}\0" for entry in ENTRIES).encode()[1:-1]
     before, found, after = wasm.partition(table)
     if not found:
-        sys.exit(f"The program does not hold {TABLE.name} as it is now. Run scripts/web again.")
-    if language != "zh":
-        return before + b"\n" * len(table) + after
+        sys.exit("The program does not hold the files zh.po as they are now. Run scripts/web again.")
     rest = before + after
-    lines = [line for line in ERRORS.sub(b"", table).splitlines(keepends=True) if line.strip() and not line.startswith(b"#")]
-    unused = unlinked_texts()
+    unused = unlinked_texts() if language == "zh" else set()
 
     def is_used(english: bytes) -> bool:
         return (len(english) < SHORTEST and english not in unused) or english in rest
 
-    kept = b"".join(english + chinese for english, chinese in zip(lines[::2], lines[1::2]) if is_used(english.rstrip(b"\n")))
-    return before + kept.ljust(len(table), b"\n") + after
+    # The first header has no English, so what is kept begins after an empty text.
+    kept = "\0" + "".join(f"{entry.english}\0{entry.chinese}\0" for entry in ENTRIES
+                          if language == "zh" and entry.english and NEVER_TRANSLATED not in entry.comments and is_used(entry.english.encode()))
+    return before + kept.encode().ljust(len(table), b"\0") + after

@@ -64,14 +64,14 @@ raftarium_library(ui
 foreach(folder common shell)
   add_subdirectory(${folder})
 endforeach()
-foreach(feature watch step own_core lessons draw_logs story sharing lectures welcome)
+foreach(feature watch step lessons draw_logs story sharing lectures welcome)
   add_subdirectory(features/${feature})
 endforeach()
 # The browser build compiles two halves, so that two cores can share the work. cmake/folders.cmake cuts the sources finer.
 get_target_property(sources ui SOURCES)
 set_target_properties(ui PROPERTIES UNITY_BUILD_MODE GROUP)
 set_source_files_properties(${sources} PROPERTIES UNITY_GROUP app)
-list(FILTER sources INCLUDE REGEX "/features/(watch|step|own_core|story)/")
+list(FILTER sources INCLUDE REGEX "/features/(watch|step|story)/")
 set_source_files_properties(${sources} PROPERTIES UNITY_GROUP modes)
 file(GLOB examples CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR}/assets/examples ${PROJECT_SOURCE_DIR}/assets/examples/*.scenario)
 set(texts app/front_ends/window/state/built_in_texts.h)
@@ -91,8 +91,8 @@ if(CMAKE_UNITY_BUILD)
     PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)
 endif()
 target_link_libraries(ui
-  PUBLIC core_check drawn explore exporter explain file_kinds own_lecture story_cards why step script host wall lesson progress puzzle scene session scenario check sim raftarium::imgui
-  PRIVATE exercise_files os ui_texts raftarium::stb $<TARGET_NAME_IF_EXISTS:network>)
+  PUBLIC drawn explore exporter explain file_kinds own_lecture story_cards why step script presenting lesson progress puzzle scene session scenario check sim raftarium::imgui
+  PRIVATE exercise_files os ui_texts raftarium::stb)
 
 if(RAFTARIUM_UI AND NOT EMSCRIPTEN)
   # GLFW 3.3 does not pass on all that X reports about keys.

@@ -62,7 +62,7 @@ struct WindowOptions {
   bool trace = false;                     // read the file as a trace, whatever its name
   std::optional<std::string> language{};  // "en" or "zh"; overrides the saved setting
   std::string core{};  // command line of the nodes' program; empty for the built-in core
-  std::string room{};  // see Classroom::open(); empty: no room
+  std::string room{};  // see Phones::open(); empty: no room
 };
 int run_window(std::optional<std::string> file, const WindowOptions& options);
 

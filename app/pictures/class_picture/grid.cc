@@ -119,7 +119,8 @@ class Gridder {
   void make_room_for_spoken(const ColumnChoice& choice) {
     const float least = std::max(kLeastLogs, choice.spoken_width());
     if (room_beside(widths_) < least) widths_.lane = std::min(widths_.lane, kLeastLane);
-    for (float* part : {&widths_.aside, &widths_.store, &widths_.notes, &widths_.number, &widths_.reasons}) {
+    for (float* part :
+         {&widths_.aside, &widths_.store, &widths_.notes, &widths_.number, &widths_.reasons}) {
       if (room_beside(widths_) < least) *part = 0;
     }
   }

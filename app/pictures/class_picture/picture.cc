@@ -4,13 +4,13 @@
 #include <optional>
 
 #include "app/pictures/class_picture/exhibit.h"
+#include "app/pictures/class_picture/grid.h"
 #include "app/pictures/class_picture/head.h"
 #include "app/pictures/class_picture/option_cards.h"
 #include "app/pictures/class_picture/stage.h"
 #include "app/pictures/class_picture/what_if_sheet.h"
 #include "app/pictures/scene/parts.h"
 #include "app/pictures/signs/signs.h"
-#include "app/pictures/class_picture/grid.h"
 
 namespace picture {
 namespace {
@@ -419,7 +419,8 @@ Frame inset_frame(const scene::Box& box) {
 Frame student_frame(const scene::Box& box, const Content& content, const Needs& needs) {
   Frame frame = inset_frame(box);
   const bool is_ring = needs.form == Form::kRing && !content.exhibit;
-  const float reasons = content.reasons.empty() ? 0 : kRoomForReasons;
+  // The message that has caused a decision needs a longer lane, too.
+  const float reasons = content.reasons.empty() ? 0 : kRoomForReasons + 20 * real(needs.last);
   const float wide = is_ring ? 760 : std::max(940.0F, 700 + 80 * real(needs.last)) + reasons;
   if (const float scale = std::min(box.w / wide, box.h / (is_ring ? 580 : 660));
       scale > frame.scale) {

@@ -54,7 +54,7 @@ bool has_workload(const session::Session& session) {
 
 ToldRun told_run_in(Venue& venue) {
   if (venue.session() != nullptr) return told_run(*venue.session());
-  const explain::TraceRun& trace = *venue.trace();
+  const explain::Trace& trace = *venue.trace();
   return {.view = trace.view(),
           .facts = trace.facts(),
           .milestones = trace.milestones(),
@@ -190,7 +190,7 @@ bool NextHeadline::has_new_situation(Venue& venue) {
 }
 
 void NextHeadline::play_trace(Venue& venue, sim::Instant to) {
-  explain::TraceRun& trace = *venue.trace();
+  explain::Trace& trace = *venue.trace();
   while (!over_ && !trace.at_end() && trace.now() < to) {
     const std::size_t from = trace.position();
     trace.run_until(std::min(to, trace.now() + kJustNow));

@@ -75,8 +75,11 @@ const Fact* Election::decision(NodeId voter, bool (*is)(const raft::Event&)) con
     const Fact* arrival = find_fact(moment_.facts, fact.cause);
     if (arrival != nullptr && arrival->content != nullptr)
       return is_request(arrival->content.get());
-    // A trace may not report the request.
-    return moment_.is_trace() && !pre_vote_ && !fact.core.pre_vote && fact.term == term_;
+    // A trace may not report the request. A node that ignores one stays in its own term.
+    const bool is_ignored = fact.core.reason == raft::Reason::kLeaseNotExpired &&
+                            start() != nullptr && fact.id > start()->id;
+    return moment_.is_trace() && !pre_vote_ && !fact.core.pre_vote &&
+           (fact.term == term_ || is_ignored);
   });
 }
 

@@ -36,6 +36,13 @@ Obstacle worse(const Obstacle& one, const Obstacle& other) {
 }
 
 const sim::LinkView* link_of(const ClusterView& view, sim::Endpoint from, sim::Endpoint to) {
+  // A simulated cluster lists all links between its nodes in order, so this is usually the place.
+  const std::uint64_t a = from.node.value, b = to.node.value;
+  const std::uint64_t likely = (a - 1) * (view.nodes.size() - 1) + b - (b > a ? 2 : 1);
+  if (likely < view.links.size()) {
+    const sim::LinkView& link = view.links[static_cast<std::size_t>(likely)];
+    if (link.from == from && link.to == to) return &link;
+  }
   for (const sim::LinkView& link : view.links) {
     if (link.from == from && link.to == to) return &link;
   }

@@ -25,7 +25,6 @@ raftarium_library(check
   old_replies.cc
   order_search.cc
   outcomes.cc
-  packed_trace.cc
   progress.cc
   reference_differences.cc
   refusals.cc
@@ -33,14 +32,7 @@ raftarium_library(check
   rule_watch.cc
   smallest.cc
   state_machine.cc
-  told_logs.cc
-  trace_causes.cc
-  trace_check.cc
-  trace_differences.cc
-  trace_holders.cc
-  trace_old_leaders.cc
-  trace_doubts.cc
-  trace_seen.cc
+  trace.cc
   violation.cc
 )
 target_link_libraries(check PUBLIC teller sim kv raft PRIVATE characters)

@@ -25,6 +25,7 @@ bool more_than_half(const std::vector<sim::NodeId>& of, std::uint16_t nodes) {
 
 std::vector<sim::NodeId> list_of(std::uint16_t nodes) {
   std::vector<sim::NodeId> out;
+  out.reserve(sim::kMaxNodes);
   for (std::uint64_t id = 1; id <= sim::kMaxNodes; ++id) {
     if ((nodes & sim::node_bit({id})) != 0) out.push_back({id});
   }
@@ -279,7 +280,8 @@ bool LivenessChecks::is_majority(const raft::ConfState& config, Nodes nodes) {
 }
 
 bool LivenessChecks::is_healthy(const Situation& situation, Nodes nodes) {
-  for (const sim::NodeId id : list_of(nodes)) {
+  for (sim::NodeId id{1}; id.value <= situation.nodes.size(); ++id.value) {
+    if ((nodes & sim::node_bit(id)) == 0) continue;
     const Situation::Node& node = situation.nodes[id.value - 1];
     const Nodes others = static_cast<Nodes>(nodes & ~sim::node_bit(id));
     if (!node.healthy || (node.hears & others) != others) return false;
@@ -300,7 +302,7 @@ void LivenessChecks::find_majorities(sim::Instant now) {
   std::vector<Majority> found;
   // Try every subset of the members, starting with the full set.
   for (Nodes nodes = members; nodes != 0; nodes = static_cast<Nodes>((nodes - 1) & members)) {
-    if (!is_majority(situation_.config, nodes) || !is_healthy(situation_, nodes)) continue;
+    if (!is_healthy(situation_, nodes) || !is_majority(situation_.config, nodes)) continue;
     const auto before = std::find_if(majorities_.begin(), majorities_.end(),
                                      [&](const Majority& m) { return m.nodes == nodes; });
     Majority majority{nodes, now, {}, {}};

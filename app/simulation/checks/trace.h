@@ -48,6 +48,7 @@ struct TraceRecord {
   // Fields that only some kinds have. The comments name the kinds.
   std::optional<raft::NodeId> candidate;  // vote
   std::optional<bool> granted, pre_vote;  // vote
+  std::optional<bool> under_lease;  // vote: it has ignored the request, since its leader may live
   std::vector<TraceEntry> entries;  // append, apply, send; restart: the entries that were read back
   std::optional<raft::Index> from_index;  // truncate
   // For a snapshot, this is its last index. For a sent append, it is the index before the new
@@ -80,19 +81,8 @@ struct TraceRecord {
   bool plain_names = false;      // the field names were converted by with_plain_names()
 };
 
-// Returns the first value of `first_server` in the trace, if there is one.
-std::optional<std::uint64_t> first_server_of(const std::vector<TraceRecord>& trace);
-
 // Returns "line 7", or "n2.jsonl line 7" if the trace has several files.
 std::string place_of(const TraceRecord& record);
-
-inline bool is_term_certain(const TraceRecord& record) {
-  return !record.term_guessed && !record.term_unknown;
-}
-
-// Returns true if the line shows its node as candidate or leader. Such a node has voted for itself
-// in that term.
-bool implies_own_vote(const TraceRecord& record);
 
 struct NotChecked {
   Property property = Property::kElectionSafety;
@@ -108,10 +98,5 @@ struct TraceReport {
   // The first remark about a line that could not be understood. Empty if there is none.
   std::string unread;
 };
-
-// Runs the checks over the trace, line by line. Where information is missing, they assume that the
-// nodes behaved correctly. Without `durable` lines, for example, everything counts as stored at
-// once.
-TraceReport check_trace(const std::vector<TraceRecord>& trace);
 
 }  // namespace check

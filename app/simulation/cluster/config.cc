@@ -183,7 +183,7 @@ constexpr std::array kClusterOptions = {
         [](const ClusterConfig& c) { return std::string(c.check_invariants ? "on" : "off"); }},
 };
 
-// `expects` is a text that zh.txt translates.
+// `expects` is a text that zh.po translates.
 Error bad_value(std::string_view key, std::string_view value, std::string_view expects) {
   return words::invalid(phrase("the value '{1}' does not fit {2}: expected {3}", value, key,
                                words::Phrase::of_key(std::string(expects))));

@@ -1,4 +1,5 @@
 // A running process of the user's program. It reads one line per call and answers with one line.
+// The add-on own_raft defines all this. The rest of this folder can replay a recording without it.
 #pragma once
 
 #include <chrono>

@@ -23,7 +23,7 @@ struct Syntax {
   // Prints the arguments. Returns nullopt if the statement belongs to another row.
   std::optional<std::string> (*print)(const What& what) = nullptr;
   std::uint64_t types = 0;      // one bit for each type of statement that `read` returns
-  std::string_view expected{};  // for the error of `read`, such as "the node to pause"; in zh.txt
+  std::string_view expected{};  // for the error of `read`, such as "the node to pause"; in zh.po
 };
 
 struct CommandRow {

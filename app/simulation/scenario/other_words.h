@@ -22,8 +22,7 @@ bool is_listed(std::string_view word, std::string_view list);
 
 struct UsualWords {
   std::string text;
-  std::string_view
-      doubt{};  // if not empty, `text` is only a likely meaning; zh.txt has this reason
+  std::string_view doubt{};  // if not empty, `text` is only a likely meaning; zh.po has this reason
 };
 // Returns "crash" for "kill", and the word itself if it has no other. Pass it in lower case.
 UsualWords usual_verb(const std::string& word);

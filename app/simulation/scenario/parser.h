@@ -58,7 +58,7 @@ Result<Script> parse_script(std::string_view text, std::string_view file, std::u
 struct CommandHelp {
   std::string_view word;   // the command's name, such as "crash"
   std::string_view usage;  // its syntax, such as "crash nX [lose=unsynced|nothing]"
-  std::string_view what;   // what it does, in one sentence; zh.txt has the translation
+  std::string_view what;   // what it does, in one sentence; zh.po has the translation
   bool in_files = true;    // false if only the console accepts it
 };
 std::span<const CommandHelp> command_help();

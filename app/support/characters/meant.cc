@@ -8,57 +8,60 @@
 namespace characters {
 namespace {
 
+// Marks a text for translation. The lexer translates it when it quotes it.
+constexpr const char* tr_later(const char* english) { return english; }
+
 constexpr std::array<Meant, 50> kOthers = {{
-    {0x00A0, "a no-break space", " "},
-    {0x00AB, "an angle quote", "\""},
-    {0x00AD, "a soft hyphen", ""},
-    {0x00B4, "an accent", "'"},
-    {0x00BB, "an angle quote", "\""},
-    {0x00D7, "a sign for times", "x"},
-    {0x061C, "a mark of direction", ""},
-    {0x200B, "a zero-width space", ""},
-    {0x200E, "a mark of direction", ""},
-    {0x200F, "a mark of direction", ""},
-    {0x2010, "a hyphen", "-"},
-    {0x2011, "a no-break hyphen", "-"},
-    {0x2012, "a dash", "-"},
-    {0x2013, "a dash", "-"},
-    {0x2014, "a dash", "-"},
-    {0x2015, "a dash", "-"},
-    {0x2018, "a curly quote", "'"},
-    {0x2019, "a curly quote", "'"},
-    {0x201A, "a low quote", "'"},
-    {0x201B, "a curly quote", "'"},
-    {0x201C, "a curly quote", "\""},
-    {0x201D, "a curly quote", "\""},
-    {0x201E, "a low quote", "\""},
-    {0x201F, "a curly quote", "\""},
-    {0x2026, "an ellipsis", ".."},
-    {0x202F, "a narrow no-break space", " "},
-    {0x2032, "a prime", "'"},
-    {0x2033, "a double prime", "\""},
-    {0x2039, "an angle quote", "'"},
-    {0x203A, "an angle quote", "'"},
-    {0x2060, "a word joiner", ""},
-    {0x2190, "an arrow", "<-"},
-    {0x2192, "an arrow", "->"},
-    {0x21D2, "an arrow", "->"},
-    {0x2212, "a minus sign", "-"},
-    {0x2260, "a sign for unequal", "!="},
-    {0x2264, "a sign for at most", "<="},
-    {0x2265, "a sign for at least", ">="},
-    {0x3000, "a full-width space", " "},
-    {0x3001, "a Chinese comma", ","},
-    {0x3002, "a Chinese full stop", "."},
-    {0x300C, "a corner quote", "\""},
-    {0x300D, "a corner quote", "\""},
-    {0x300E, "a corner quote", "\""},
-    {0x300F, "a corner quote", "\""},
-    {0x3010, "a Chinese bracket", "["},
-    {0x3011, "a Chinese bracket", "]"},
-    {0x301D, "a full-width quote", "\""},
-    {0x301E, "a full-width quote", "\""},
-    {0xFEFF, "a byte order mark", ""},
+    {0x00A0, tr_later("a no-break space"), " "},
+    {0x00AB, tr_later("an angle quote"), "\""},
+    {0x00AD, tr_later("a soft hyphen"), ""},
+    {0x00B4, tr_later("an accent"), "'"},
+    {0x00BB, tr_later("an angle quote"), "\""},
+    {0x00D7, tr_later("a sign for times"), "x"},
+    {0x061C, tr_later("a mark of direction"), ""},
+    {0x200B, tr_later("a zero-width space"), ""},
+    {0x200E, tr_later("a mark of direction"), ""},
+    {0x200F, tr_later("a mark of direction"), ""},
+    {0x2010, tr_later("a hyphen"), "-"},
+    {0x2011, tr_later("a no-break hyphen"), "-"},
+    {0x2012, tr_later("a dash"), "-"},
+    {0x2013, tr_later("a dash"), "-"},
+    {0x2014, tr_later("a dash"), "-"},
+    {0x2015, tr_later("a dash"), "-"},
+    {0x2018, tr_later("a curly quote"), "'"},
+    {0x2019, tr_later("a curly quote"), "'"},
+    {0x201A, tr_later("a low quote"), "'"},
+    {0x201B, tr_later("a curly quote"), "'"},
+    {0x201C, tr_later("a curly quote"), "\""},
+    {0x201D, tr_later("a curly quote"), "\""},
+    {0x201E, tr_later("a low quote"), "\""},
+    {0x201F, tr_later("a curly quote"), "\""},
+    {0x2026, tr_later("an ellipsis"), ".."},
+    {0x202F, tr_later("a narrow no-break space"), " "},
+    {0x2032, tr_later("a prime"), "'"},
+    {0x2033, tr_later("a double prime"), "\""},
+    {0x2039, tr_later("an angle quote"), "'"},
+    {0x203A, tr_later("an angle quote"), "'"},
+    {0x2060, tr_later("a word joiner"), ""},
+    {0x2190, tr_later("an arrow"), "<-"},
+    {0x2192, tr_later("an arrow"), "->"},
+    {0x21D2, tr_later("an arrow"), "->"},
+    {0x2212, tr_later("a minus sign"), "-"},
+    {0x2260, tr_later("a sign for unequal"), "!="},
+    {0x2264, tr_later("a sign for at most"), "<="},
+    {0x2265, tr_later("a sign for at least"), ">="},
+    {0x3000, tr_later("a full-width space"), " "},
+    {0x3001, tr_later("a Chinese comma"), ","},
+    {0x3002, tr_later("a Chinese full stop"), "."},
+    {0x300C, tr_later("a corner quote"), "\""},
+    {0x300D, tr_later("a corner quote"), "\""},
+    {0x300E, tr_later("a corner quote"), "\""},
+    {0x300F, tr_later("a corner quote"), "\""},
+    {0x3010, tr_later("a Chinese bracket"), "["},
+    {0x3011, tr_later("a Chinese bracket"), "]"},
+    {0x301D, tr_later("a full-width quote"), "\""},
+    {0x301E, tr_later("a full-width quote"), "\""},
+    {0xFEFF, tr_later("a byte order mark"), ""},
 }};
 
 struct Quote {
@@ -84,10 +87,10 @@ Meant meant_by(char32_t code) {
       "|}~";
   if (code < 0xA0) return {};
   if (code >= 0xFF01 && code <= 0xFF5E) {
-    return {code, "a full-width character", kPrinted.substr(code - 0xFF01, 1)};
+    return {code, tr_later("a full-width character"), kPrinted.substr(code - 0xFF01, 1)};
   }
   // These codes are spaces of various widths.
-  if (code >= 0x2000 && code <= 0x200A) return {code, "a wide space", " "};
+  if (code >= 0x2000 && code <= 0x200A) return {code, tr_later("a wide space"), " "};
   for (const Meant& other : kOthers) {
     if (other.code == code) return other;
   }

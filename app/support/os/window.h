@@ -6,6 +6,7 @@
 #include <span>
 #include <utility>
 
+struct GLFWmonitor;
 struct GLFWwindow;
 
 namespace os {
@@ -28,6 +29,8 @@ void allow_input_method(GLFWwindow* window, bool allowed);
 // Only macOS has this. It takes the window's frame away, and lifts the window above the menu bar
 // and the Dock. With false, it undoes that.
 void cover_desktop(GLFWwindow* window, bool covers);
+// Only macOS has this. True for the screen of a laptop or an iMac.
+bool is_built_in_screen(GLFWmonitor* monitor);
 // Only macOS and Windows have this. There a window that fills a screen stays above all others, even
 // those of the active program. With false, it becomes an ordinary window of the same size.
 void keep_in_front(GLFWwindow* window, bool in_front);

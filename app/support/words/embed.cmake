@@ -1,13 +1,22 @@
-# Writes the text of ${IN} as a C++ constant to ${OUT}: byte by byte, since a literal may have 64 KiB at most.
-file(READ ${IN} hex HEX)
-string(REGEX REPLACE "([0-9a-f][0-9a-f])" "'\\\\x\\1'," bytes "${hex}")
+# Writes the entries of the .po files ${IN} as one C++ constant to ${OUT}. A zero byte ends each text. The strings of a .po file are
+# those of C, so the compiler joins their lines and reads their escapes.
+set(strings "")
+foreach(file ${IN})
+  file(READ ${file} entries)
+  string(REGEX REPLACE "\n#[^\n]*" "" entries "\n${entries}")
+  string(REGEX REPLACE "\nmsg(id|str) " "\n\"\\\\0\" " entries "${entries}")
+  string(APPEND strings "${entries}")
+endforeach()
 file(WRITE ${OUT} "#include <string_view>
+
+#pragma GCC diagnostic ignored \"-Woverlength-strings\"
 
 namespace words {
 extern const std::string_view kChineseTable;
 namespace {
-constexpr char kBytes[] = {${bytes}};
+constexpr char kBytes[] = ${strings};
 }
-constinit const std::string_view kChineseTable{kBytes, sizeof kBytes};
+// The first byte ends no text.
+constinit const std::string_view kChineseTable{kBytes + 1, sizeof kBytes - 1};
 }  // namespace words
 ")

@@ -4,7 +4,7 @@
 
 namespace words {
 
-// Both templates have their places swapped. So zh.txt can tell them from those that join clauses.
+// Both templates have their places swapped. So zh.po can tell them from those that join clauses.
 
 Phrase with_item(const Phrase& list, const Phrase& item) {
   return list.empty() ? item : phrase("{2}, {1}", item, list);

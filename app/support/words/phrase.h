@@ -1,4 +1,4 @@
-// A sentence that can be shown in any language. It holds an English template (the key in zh.txt)
+// A sentence that can be shown in any language. It holds an English template (the key in zh.po)
 // and the values for its placeholders. Files and the command line call english(). The window calls
 // text().
 #pragma once
@@ -50,7 +50,7 @@ class Phrase {
   // Text that is the same in every language: a name, a number, a user's input.
   static Phrase as_is(std::string text);
   // English text that is only known at run time, such as the reason why a node halted. It is
-  // translated as a whole, or shown in English if zh.txt lacks it.
+  // translated as a whole, or shown in English if zh.po lacks it.
   static Phrase of_key(std::string english);
 
   std::string english() const;

@@ -1,12 +1,11 @@
 #include "app/support/words/tr.h"
 
+#include <algorithm>
 #include <unordered_map>
-
-#include "app/support/characters/lines.h"
 
 namespace words {
 
-// Made from zh.txt by the build.
+// Made from the files zh.po by the build.
 extern const std::string_view kChineseTable;
 
 namespace {
@@ -23,17 +22,18 @@ bool is_place(std::string_view text, std::size_t at) {
          text[at + 2] == '}';
 }
 
-// Each entry has two lines: the English text, then a tab and the Chinese.
-Table read_table(std::string_view file) {
+// An entry is the English text and the Chinese, each with a zero byte at its end. The header of a
+// .po file has no English.
+Table read_table(std::string_view rest) {
+  const auto next_text = [&rest] {
+    const std::string_view text = rest.substr(0, rest.find('\0'));
+    rest.remove_prefix(std::min(text.size() + 1, rest.size()));
+    return text;
+  };
   Table table;
-  std::string_view english;
-  for (const std::string_view line : characters::lines_of(file)) {
-    if (line.empty() || line.front() == '#') continue;
-    if (line.front() != '\t') {
-      english = line;
-      continue;
-    }
-    const std::string_view chinese = line.substr(1);
+  while (!rest.empty()) {
+    const std::string_view english = next_text(), chinese = next_text();
+    if (english.empty() || chinese.empty()) continue;
     table.entries.push_back({english, chinese});
     table.texts.emplace(english, chinese);
   }

@@ -1,4 +1,4 @@
-// Translates the window's texts. The English text is the key, as with gettext, and zh.txt holds the
+// Translates the window's texts. The English text is the key, as with gettext, and zh.po holds the
 // Chinese. Never join translated words in code: write one text with {1}, {2}, …, so that another
 // language can order them differently.
 #pragma once
@@ -64,7 +64,7 @@ requires(sizeof...(Arguments) > 0) [[gnu::noinline]] std::string
 // Marks a text for translation without translating it. Pass it to tr() when it is drawn.
 constexpr const char* tr_later(const char* english) { return english; }
 
-// One entry of zh.txt. Tests and the loading of fonts go through all entries.
+// One entry of zh.po. Tests and the loading of fonts go through all entries.
 struct TrEntry {
   std::string_view english, chinese;
 };

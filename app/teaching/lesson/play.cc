@@ -10,8 +10,8 @@
 #include "app/teaching/lesson/given_away.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/older_rules.h"
-#include "app/teaching/lesson/walkthrough.h"
 #include "app/teaching/lesson/played_parts.h"
+#include "app/teaching/lesson/walkthrough.h"
 
 namespace lesson {
 namespace {

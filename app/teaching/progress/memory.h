@@ -4,11 +4,11 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
 #include <utility>
-#include <map>
 
 #include "app/teaching/progress/learnt.h"
 #include "app/teaching/progress/question.h"

@@ -75,7 +75,7 @@ def _serve(main: Main, streams: list[int], copy: Path | None) -> NoReturn:
 class ForkServer:
     def __init__(self, program: Path, folder: Path) -> None:
         self.program = program
-        subprocess.run(["cc", "-o", folder / "relay", Path(__file__).resolve().parents[3] / "tests/cores/relay.c"], check=True)
+        subprocess.run(["cc", "-o", folder / "relay", Path(__file__).resolve().parents[3] / "tests/addons/own_raft/cores/relay.c"], check=True)
         self.listener = socket.socket(socket.AF_UNIX)
         self.listener.bind(str(folder / "socket"))
         self.listener.listen()

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures `core check` with mistakes that nobody chose. It changes each rule of three correct cores, and sees which mutants pass.
 
-Each mutant that passes needs a reason in tests/cores/survivors. The exit code is 1 if one has none, or if a correct one fails."""
+Each mutant that passes needs a reason in tests/addons/own_raft/cores/survivors. The exit code is 1 if one has none, or if a correct one fails."""
 
 import argparse
 import gc
@@ -43,7 +43,7 @@ BATCHES_OF_EIGHT = (("entries=self.log[progress.next - self.first:]", "entries=s
 REPLICATION = ("become_leader", "send_append", "handle_append", "handle_append_response", "advance_commit")
 CORES = {"raft": Core(ROOT / "assets/cores/raft.py", "Raft", []),
          "batches": Core(ROOT / "assets/cores/raft.py", "Raft", [], BATCHES_OF_EIGHT, REPLICATION),
-         "second": Core(ROOT / "tests/cores/second_core.py", "Server", ["--lab"])}
+         "second": Core(ROOT / "tests/addons/own_raft/cores/second_core.py", "Server", ["--lab"])}
 
 
 def read_survivors(path: Path, every: list[Mutant]) -> dict[str, str]:
@@ -96,7 +96,7 @@ def main() -> int:
     parser.add_argument("--sample", type=int, metavar="N", help="try only N mutants of each core, which --seed chooses")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--row", action="append", metavar="NAME", help="use only this row of core check; you may repeat it")
-    parser.add_argument("--survivors", type=Path, default=ROOT / "tests/cores/survivors", metavar="FOLDER")
+    parser.add_argument("--survivors", type=Path, default=ROOT / "tests/addons/own_raft/cores/survivors", metavar="FOLDER")
     options = parser.parse_args()
     if not options.program.is_file():
         parser.error(f"{options.program} does not exist; scripts/build makes build/release/raftarium")

@@ -8,8 +8,8 @@
 #include <map>
 #include <string>
 
-#include "app/explaining/explain/surprises.h"
 #include "app/addons/own_raft/trace_run/trace_run.h"
+#include "app/explaining/explain/surprises.h"
 #include "tests/claims/headlines/situation_claims.h"
 #include "tests/claims/traces.h"
 #include "tests/claims/untidy.h"

@@ -16,6 +16,7 @@
 #include "tests/claims/tick/tick_claims.h"
 #include "tests/claims/traces.h"
 #include "tests/claims/untidy.h"
+#include "app/addons/own_raft/explaining/trace_answers.h"
 
 namespace claims {
 namespace {

@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
+#include "app/addons/own_raft/trace_checks/trace_check.h"
 #include "app/explaining/why/question.h"
 #include "app/simulation/checks/differences.h"
-#include "app/simulation/checks/trace.h"
 #include "tests/claims/book.h"
 #include "tests/claims/tried_run.h"
 

@@ -9,8 +9,8 @@
 #include <set>
 #include <sstream>
 
-#include "app/checking/experiment/same_course.h"
 #include "app/addons/own_raft/trace_run/trace_run.h"
+#include "app/checking/experiment/same_course.h"
 #include "app/explaining/why/way_on.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/session/own_program.h"
@@ -22,6 +22,7 @@
 #include "tests/claims/why/chains.h"
 #include "tests/claims/why/reading.h"
 #include "tests/source_tree.h"
+#include "app/addons/own_raft/explaining/trace_answers.h"
 
 namespace claims {
 namespace {

@@ -8,7 +8,7 @@ raftarium_library(core_check COLD
   suite.cc
   summary.cc
   ${CMAKE_CURRENT_BINARY_DIR}/scenarios.cc)
-target_link_libraries(core_check PUBLIC session own small_cases)
+target_link_libraries(core_check PUBLIC session own own_process small_cases)
 # The scenarios become a part of the program.
 file(GLOB scenarios CONFIGURE_DEPENDS scenarios/*.scenario)
 add_custom_command(OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/scenarios.cc

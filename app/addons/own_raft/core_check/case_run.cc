@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "app/addons/own_raft/process/line_report.h"
 #include "app/addons/own_raft/small_cases/cluster.h"
-#include "app/simulation/own_core/line_report.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/own_program.h"

@@ -7,10 +7,10 @@
 #include <vector>
 
 #include "app/addons/own_raft/core_check/resignation.h"
+#include "app/addons/own_raft/process/excuse.h"
 #include "app/simulation/checks/majorities.h"
 #include "app/simulation/checks/old_replies.h"
 #include "app/simulation/checks/reference_differences.h"
-#include "app/simulation/own_core/excuse.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/execution.h"

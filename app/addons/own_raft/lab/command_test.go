@@ -15,7 +15,7 @@ import (
 	"testing"
 )
 
-const bundled = "../../assets/lab/lab.go"
+const bundled = "../../../../assets/lab/lab.go"
 
 var command = sync.OnceValue(func() string {
 	program := filepath.Join(scratch, "lab")
@@ -122,7 +122,7 @@ func TestTheTestersMessageIsFound(t *testing.T) {
 func TestThePageHoldsTheTrace(t *testing.T) {
 	src := copyOfMinilab(t, unchanged)
 	t.Setenv("MISTAKE", "log-not-saved")
-	template := must(os.ReadFile("../front_ends/web/page/page.html"))
+	template := must(os.ReadFile("../../../front_ends/web/page/page.html"))
 	if err := os.WriteFile(src+"/raftarium.html", template, 0o644); err != nil {
 		t.Fatal(err)
 	}

@@ -99,7 +99,7 @@ func TestACampaignSparesCorrectCodeAndFindsAMistake(t *testing.T) {
 }
 
 func TestCorrectCodeHasNoDifferenceAsACoreOrAsATrace(t *testing.T) {
-	const tests = "../../build/dev/differences_tests"
+	const tests = "../../../../build/dev/differences_tests"
 	if _, err := os.Stat(tests); err != nil || testing.Short() {
 		t.Skip("it runs at night, once differences_tests is built")
 	}

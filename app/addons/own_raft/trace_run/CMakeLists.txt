@@ -5,4 +5,4 @@ raftarium_library(trace_run
   trace_run.cc
   trace_words.cc
 )
-target_link_libraries(trace_run PUBLIC explain)
+target_link_libraries(trace_run PUBLIC explain trace_readers PRIVATE own_explaining)

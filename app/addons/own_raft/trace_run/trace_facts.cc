@@ -212,6 +212,7 @@ void TraceFacts::add_fact(const TraceRun& trace, std::size_t id, const TraceNode
     fact.core.peer = *line.candidate;
     fact.core.granted = *line.granted;
     fact.core.pre_vote = line.pre_vote == true;
+    if (line.under_lease == true) fact.core.reason = raft::Reason::kLeaseNotExpired;
   } else if (line.counted) {
     fact.has_core = fact.core.granted = true;
     fact.core.kind = raft::EventKind::kVoteCounted;

@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "app/simulation/checks/trace.h"
+#include "app/addons/own_raft/trace_checks/trace_check.h"
 
 namespace explain {
 

@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "app/addons/own_raft/trace_checks/trace_check.h"
 #include "app/explaining/explain/knowledge.h"
-#include "app/simulation/checks/trace.h"
 #include "app/simulation/cluster/view.h"
 
 namespace explain {

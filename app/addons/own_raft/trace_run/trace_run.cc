@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "app/checking/readers/trace_runs.h"
-#include "app/explaining/explain/violation_lines.h"
+#include "app/addons/own_raft/readers/trace_runs.h"
+#include "app/addons/own_raft/trace_checks/trace_differences.h"
 #include "app/addons/own_raft/trace_run/trace_facts.h"
 #include "app/addons/own_raft/trace_run/trace_words.h"
+#include "app/explaining/explain/violation_lines.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/analysis/reach.h"
-#include "app/simulation/checks/trace_differences.h"
 #include "app/simulation/decisions/recorder.h"
 #include "app/simulation/session/milestones.h"
 #include "app/support/files/text_file.h"

@@ -45,6 +45,8 @@ Phrase role(const TraceRecord& record) {
 Phrase vote(const TraceRecord& record) {
   const Phrase whom = name(record.candidate);
   const bool pre = record.pre_vote == true;
+  if (record.under_lease == true)
+    return phrase("ignores {1}'s request, because a leader may still be alive", whom);
   if (record.granted) return deed::votes(whom, *record.granted, pre).one;
   return pre ? phrase("decides about {1}: a pre-vote", whom)
              : phrase("decides about {1}: a vote", whom);

@@ -1,7 +1,7 @@
 // Describes a line of a trace in a sentence. The line may have less data than a simulated fact.
 #pragma once
 
-#include "app/simulation/checks/trace.h"
+#include "app/addons/own_raft/trace_checks/trace_check.h"
 #include "app/simulation/cluster/fact.h"
 #include "app/simulation/teller/narrate.h"
 

@@ -8,6 +8,7 @@
 #include "app/addons/room/host/phone_picture.h"
 #include "app/addons/room/room/limits.h"
 #include "app/addons/room/room/wire.h"
+#include "app/support/characters/page_address.h"
 #include "app/support/words/tr.h"
 
 namespace host {
@@ -271,7 +272,7 @@ Status Host::switch_game(room::GameKind kind, session::Session& session, bool in
 Status Host::give_home(session::Session& session, std::uint64_t minutes,
                        const std::string& program) {
   if (report() == nullptr) return Error{Code::kUnavailable, tr("The room does not answer")};
-  if (!program.empty() && !room::is_page_address(program))
+  if (!program.empty() && !characters::is_page_address(program))
     return Error{Code::kInvalidArgument,
                  tr("The page's address in the settings must begin with https:// or http://")};
   const room::Souvenir souvenir{

@@ -11,6 +11,7 @@
 #include "app/addons/room/network/microhttpd_functions.h"
 #include "app/addons/room/network/site.h"
 #include "app/simulation/scenario/cursor.h"
+#include "app/support/characters/page_address.h"
 #include "app/support/os/system.h"
 #include "app/support/words/tr.h"
 
@@ -93,6 +94,7 @@ MHD_Result send(Exchange& exchange, const room::HttpResponse& answer) {
   add(response, "Cache-Control", "no-store");
   if (answer.deflated) add(response, "Content-Encoding", "deflate");
   if (!answer.location.empty()) add(response, "Location", answer.location.c_str());
+  if (!answer.allow.empty()) add(response, "Allow", answer.allow.c_str());
   const MHD_Result queued = MHD(queue_response)(exchange.connection, answer.status, response);
   MHD(destroy_response)(response);
   return queued;
@@ -250,8 +252,9 @@ class LocalLine final : public host::Line {
 
 Status check(const Server::Options& options) {
   const std::string& address = options.address;
-  if (!address.empty() && (!room::is_page_address(address) || address.size() > kLongestAddress ||
-                           address.find_first_of("#?") != std::string::npos))
+  if (!address.empty() &&
+      (!characters::is_page_address(address) || address.size() > kLongestAddress ||
+       address.find_first_of("#?") != std::string::npos))
     return Error{Code::kInvalidArgument,
                  "--address: expected what phones open, such as https://example.org/raft/"};
   const bool plain = std::all_of(options.key.begin(), options.key.end(), [](char c) {

@@ -4,6 +4,7 @@
 #include <numeric>
 #include <utility>
 
+#include "app/support/characters/page_address.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/files/deflate.h"
 
@@ -95,7 +96,7 @@ std::optional<std::string> fault_of(const Word& word) {
   }
   if (word.souvenir) {
     const std::string& program = word.souvenir->program;
-    if (!is_page_address((program.empty() ? "http://" : program) + word.souvenir->run))
+    if (!characters::is_page_address((program.empty() ? "http://" : program) + word.souvenir->run))
       return "the page's address must begin with https:// or http://, and have no blank or quote";
   }
   return std::nullopt;
@@ -154,8 +155,12 @@ std::optional<HttpResponse> Routes::refuse(const HttpRequest& request, std::uint
                               "; behind a proxy, pass on the header Host, and start the room with "
                               "--address and the address that phones open");
   const Route& route = route_of(request.path);
-  if (request.method != route.method)
-    return complaint(405, "this address takes only " + std::string(route.method));
+  // The server answers HEAD like GET, and leaves the body out.
+  if ((request.method == "HEAD" ? "GET" : request.method) != route.method) {
+    HttpResponse wrong = complaint(405, "this address takes only " + std::string(route.method));
+    wrong.allow = route.method == "GET" ? "GET, HEAD" : route.method;
+    return wrong;
+  }
   if (route.caller == Caller::kLecturer && !room_.is_key(request.secret))
     return complaint(403, "this needs the lecturer's key");
   if (length > route.most_bytes)

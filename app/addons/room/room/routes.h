@@ -32,6 +32,7 @@ struct HttpResponse {
   std::string policy{};  // Content-Security-Policy; empty: the strictest
   bool deflated = false;
   std::string location{};  // for a redirection
+  std::string allow{};     // with the status 405: the methods that the address takes
 };
 
 // What a room serves besides its state.

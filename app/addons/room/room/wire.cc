@@ -173,15 +173,6 @@ std::uint64_t Poll::votes_now() const {
   return std::accumulate(votes.begin(), votes.end(), std::uint64_t{0});
 }
 
-bool is_page_address(std::string_view text) {
-  const auto plain = [](char c) {
-    return static_cast<unsigned char>(c) > ' ' &&
-           std::string_view("\"'<>\\").find(c) == std::string_view::npos;
-  };
-  return (text.starts_with("https://") || text.starts_with("http://")) &&
-         std::all_of(text.begin(), text.end(), plain);
-}
-
 template <class Message>
 std::string to_json(const Message& message) {
   Message copy = message;

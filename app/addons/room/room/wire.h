@@ -78,9 +78,6 @@ struct Complaint {
   std::string error{};
 };
 
-// True for an http or https address that can stand in HTML as it is, once its '&' are escaped.
-bool is_page_address(std::string_view text);
-
 // These exist for the types above, and for Word and Report.
 template <class Message>
 std::string to_json(const Message& message);

@@ -1,25 +1,16 @@
 // The votes, the room's code and the games, as words of the class picture.
 #include <algorithm>
-#include <numeric>
 
 #include "app/addons/room/wall/wall.h"
+#include "app/presenting/board.h"
 #include "app/support/words/tr.h"
 
 namespace wall {
 namespace {
 
 using picture::Option;
+using presenting::set_shares;
 using words::tr;
-
-// Returns false, and sets nothing, if nobody has voted on these options.
-bool set_shares(std::vector<Option>& options, const std::vector<std::uint64_t>& votes,
-                std::optional<float> Option::*share) {
-  const std::uint64_t all = std::accumulate(votes.begin(), votes.end(), std::uint64_t{0});
-  if (all == 0 || votes.size() != options.size()) return false;
-  for (std::size_t i = 0; i < votes.size(); ++i)
-    options[i].*share = static_cast<float>(votes[i]) / static_cast<float>(all);
-  return true;
-}
 
 void add_votes(picture::Words& shown, const Voters& voters, bool decided) {
   const bool by_hands = set_shares(shown.options, voters.hands, &Option::share);

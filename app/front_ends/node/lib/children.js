@@ -1,4 +1,4 @@
-// The programs that the nodes run. app/simulation/own_core/process_js.cc sends these requests, as bytes:
+// The programs that the nodes run. app/addons/own_raft/process/process_js.cc sends these requests, as bytes:
 //
 //   start\nWORD\0WORD…    reply +NUMBER, or ?WHY if there is no such program
 //   ask NUMBER\nLINE      reply +LINE, or . if the program is still thinking

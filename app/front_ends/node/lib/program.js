@@ -26,7 +26,7 @@ const askMain = (message) => {
   return receiveMessageOnPort(port)?.message;
 };
 
-/** What app/simulation/own_core/process_js.cc calls. */
+/** What app/addons/own_raft/process/process_js.cc calls. */
 const programs = {
   windows: process.platform === 'win32',
   reply: new Uint8Array(),

@@ -5,6 +5,9 @@ const { spawn } = require('child_process');
 const { randomBytes, timingSafeEqual } = require('crypto');
 const fs = require('fs');
 const http = require('http');
+const os = require('os');
+const path = require('path');
+const { pathToFileURL } = require('url');
 const { WebSocketServer } = require('ws');
 const { Children, commandIn, MOST_LINE_BYTES } = require('./children.js');
 const { Consent } = require('./consent.js');
@@ -24,13 +27,32 @@ const end = (why) => {
   process.exit(0);
 };
 
+/**
+ * Returns the address of a page that leads on to `address`. Other users can see a program's arguments, but they cannot read this file.
+ * @param {string} address
+ */
+const privatePageFor = (address) => {
+  // A browser from Snap or Flatpak has a /tmp of its own, and reads no hidden folder.
+  const folder = fs.mkdtempSync(path.join(process.platform === 'linux' ? os.homedir() : os.tmpdir(), 'raftarium-open-'));
+  const remove = () => fs.rmSync(folder, { recursive: true, force: true });
+  process.on('exit', remove);
+  setTimeout(remove, NEXT_PAGE_WITHIN_MS).unref();
+  const file = path.join(folder, 'open.html');
+  fs.writeFileSync(file, `<!DOCTYPE html><meta http-equiv="refresh" content="0;url=${address}"><a href="${address}">Open Raftarium</a>\n`, { mode: 0o600 });
+  return pathToFileURL(file).href;
+};
+
 /** @param {string} address */
 const openBrowser = (address) => {
   if (process.env.BROWSER === 'none') return;
   const usual = process.platform === 'win32' ? ['rundll32', 'url.dll,FileProtocolHandler'] : [process.platform === 'darwin' ? 'open' : 'xdg-open'];
   const [name, ...words] = process.env.BROWSER ? [process.env.BROWSER] : usual;
   const sorry = () => console.log('No browser has opened. Copy the address into one.');
-  spawn(name, [...words, address], { stdio: 'ignore', detached: true }).on('error', sorry).on('exit', (code) => code && sorry()).unref();
+  try {
+    spawn(name, [...words, privatePageFor(address)], { stdio: 'ignore', detached: true }).on('error', sorry).on('exit', (code) => code && sorry()).unref();
+  } catch {
+    sorry();
+  }
 };
 
 const endWithParent = () => {

@@ -7,6 +7,10 @@ theme:
   font: false  # it would come from another host
   favicon: raftarium.svg
   features: [navigation.sections]
+plugins:
+  - search:
+      # Options, positions and endings are found by their words: --html, tick:20, .raftrec. Chinese has no blanks, so each character is a word.
+      separator: '[\s\-:.,=/()\[\]|，。、：；（）]+|(?=[\u4e00-\u9fff])|(?<=[\u4e00-\u9fff])'
 extra:
   generator: false
 extra_css: [site.css, manual.css]

@@ -1,4 +1,4 @@
-// Carries the lecturer's words to a room, for app/front_ends/web/room_line.cc.
+// Carries the lecturer's words to a room, for app/addons/room/web/room_line.cc.
 
 const roomLine = {
   /** The status of the last request: -1 while it is on its way, 0 without a connection. */

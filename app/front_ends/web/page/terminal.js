@@ -49,7 +49,7 @@ const askTerminal = (route, body) => {
   return Uint8Array.from(request.responseText, (character) => character.charCodeAt(0));
 };
 
-/** What app/simulation/own_core/process_js.cc calls. */
+/** What app/addons/own_raft/process/process_js.cc calls. */
 const programs = {
   windows: terminal?.windows,
   reply: GONE,

@@ -1,10 +1,10 @@
 #include "app/front_ends/window/platform/frame.h"
 
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/common/core_in_shell.h"
 #include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/lessons/puzzling.h"
-#include "app/front_ends/window/features/own_core/core_loop.h"
 #include "app/front_ends/window/features/sharing/export_state.h"
 #include "app/front_ends/window/features/step/scenario/scenario_file.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
@@ -32,7 +32,7 @@ std::optional<double> Frame::rest(const Keyboard& keyboard) {
       puzzle != nullptr && puzzle->searches())
     return kProgress;
   if (app_.files().keeping().busy()) return kProgress;
-  if (app_.part<ScenarioFile>().busy() || app_.part<CoreLoop>().busy())
+  if (app_.part<ScenarioFile>().busy() || app_.part<CoreInShell>().is_busy())
     return files::kSettlesWithin;
   // The pointer's mark and the hint about F11 hide after some seconds.
   constexpr double kCountdown = 0.2;

@@ -11,13 +11,13 @@
 
 #include "app/explaining/explain/first_start.h"
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/common/core_in_shell.h"
 #include "app/front_ends/window/common/recovering.h"
 #include "app/front_ends/window/features/draw_logs/setting_up.h"
 #include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
 #include "app/front_ends/window/features/lectures/hall_actions.h"
 #include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lessons/learning.h"
-#include "app/front_ends/window/features/own_core/core_checking.h"
 #include "app/front_ends/window/features/step/scenario/scenario_file.h"
 #include "app/front_ends/window/features/story/storytelling.h"
 #include "app/front_ends/window/platform/composing.h"
@@ -421,13 +421,17 @@ struct Size {
   bool fills = false;  // no room is left for a title bar
 };
 
-// Returns the saved window size or the default size, limited to the screen.
-Size fit_to_screen(const Settings& kept) {
+// Returns the saved window size or the default size, limited to the screen. Under Wayland, only an
+// open `window` knows a scale such as 125 %, because the screen reports the next whole number.
+Size fit_to_screen(const Settings& kept, GLFWwindow* window = nullptr) {
+  const bool is_saved = kept.width > 0 && kept.height > 0;
+  if (is_saved && os::is_wayland()) return {kept.width, kept.height};
   int width = 1600, height = 900;
   GLFWmonitor* const monitor = glfwGetPrimaryMonitor();
   if (monitor == nullptr) return {width, height};
   float scale = 1;
   glfwGetMonitorContentScale(monitor, &scale, nullptr);
+  if (window != nullptr) glfwGetWindowContentScale(window, &scale, nullptr);
   int x = 0, y = 0, w = 0, h = 0;
   glfwGetMonitorWorkarea(monitor, &x, &y, &w, &h);
   // Wayland reports the screen's size in pixels, but expects the window's size in scaled units.
@@ -441,7 +445,7 @@ Size fit_to_screen(const Settings& kept) {
     width = std::min(static_cast<int>(1920 * scale), w);
     height = std::min(static_cast<int>(1080 * scale), h);
   }
-  if (kept.width > 0 && kept.height > 0) {
+  if (is_saved) {
     width = w > 0 ? std::min(kept.width, w) : kept.width;
     height = h > 0 ? std::min(kept.height, h) : kept.height;
   }
@@ -459,6 +463,10 @@ int show(App& app, const Settings& kept) {
   const Result<std::unique_ptr<Screen>> opened = Screen::open(size.width, size.height);
   if (!opened) return fail(opened.error().message + "; `raftarium shot` draws without it");
   GLFWwindow* const window = (*opened)->window();
+  if (os::is_wayland()) {
+    const Size exact = fit_to_screen(kept, window);
+    if (exact.width != size.width) glfwSetWindowSize(window, exact.width, exact.height);
+  }
   // Other systems keep a new window on the screen by themselves.
   if (os::kWindows && size.fills) glfwMaximizeWindow(window);
   Listener listener{.app = app, .window = window};
@@ -489,7 +497,7 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
   session::Session session = *std::move(started);
   const imgui::Context context;
   App app(session);
-  app.part<CoreChecking>().start_by_itself();
+  app.part<CoreInShell>().check_by_itself();
   use_mac_keys(os::kMacOs);
   set_mac_keyboard(os::kMacOs);
   const LoadedSettings kept = load_settings();
@@ -519,7 +527,7 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
     if (!opened) return fail(opened.error().message);
   } else if (!options.core.empty()) {
     const sim::ClusterConfig usual;
-    const Status begun = app.part<OwnCores>().start(options.core, usual.seed, usual.nodes);
+    const Status begun = app.part<CoreInShell>().start(options.core, usual.seed, usual.nodes);
     if (!begun) return fail(begun.error().message);
   } else {
     app.begin_first_start(bare);

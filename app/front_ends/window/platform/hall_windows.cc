@@ -29,6 +29,13 @@ std::uintptr_t monitor_id(GLFWmonitor* monitor) {
   return reinterpret_cast<std::uintptr_t>(glfwGetMonitorUserPointer(monitor));
 }
 
+// A Mac names its screens in the user's language.
+bool is_built_in(GLFWmonitor* monitor) {
+  if constexpr (os::kMacOs) return os::is_built_in_screen(monitor);
+  const char* const name = glfwGetMonitorName(monitor);
+  return name != nullptr && names_built_in_screen(name);
+}
+
 DesktopArea window_area(GLFWwindow* window) {
   DesktopArea area;
   if (!os::is_wayland()) glfwGetWindowPos(window, &area.x, &area.y);
@@ -87,9 +94,7 @@ Seating::Desktop HallWindows::look_at_desktop() {
     if (mode == nullptr || mode->width <= 0) continue;
     DesktopArea area{0, 0, mode->width, mode->height};
     glfwGetMonitorPos(monitor, &area.x, &area.y);
-    const char* const name = glfwGetMonitorName(monitor);
-    desktop.monitors.push_back(
-        {monitor_id(monitor), area, name != nullptr && names_built_in_screen(name)});
+    desktop.monitors.push_back({monitor_id(monitor), area, is_built_in(monitor)});
   }
   if (!os::is_wayland()) desktop.window = window_area(screen_.window());
   return desktop;

@@ -39,7 +39,7 @@ DesktopArea brought_onto(const DesktopArea& window, const DesktopArea& screen) {
 }
 
 bool names_built_in_screen(std::string_view name) {
-  constexpr std::array kStarts = {"eDP", "LVDS", "DSI", "Built-in", "Color LCD"};
+  constexpr std::array kStarts = {"eDP", "LVDS", "DSI"};
   return std::any_of(kStarts.begin(), kStarts.end(),
                      [name](const char* start) { return name.starts_with(start); });
 }

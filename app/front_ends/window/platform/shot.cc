@@ -5,14 +5,13 @@
 
 #include "app/checking/drawn/starts.h"
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/common/core_in_shell.h"
 #include "app/front_ends/window/features/draw_logs/setting_up.h"
 #include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lessons/actions.h"
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/lessons/panels/lesson_slider.h"
 #include "app/front_ends/window/features/lessons/puzzling.h"
-#include "app/front_ends/window/features/own_core/own_cores.h"
-#include "app/front_ends/window/features/own_core/source_watch.h"
 #include "app/front_ends/window/features/step/scenario/diagnosing.h"
 #include "app/front_ends/window/features/step/scenario/scenario_file.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
@@ -23,6 +22,7 @@
 #include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/platform/png.h"
 #include "app/front_ends/window/state/lesson_run.h"
+#include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/widgets/imgui_back_end.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"
@@ -97,9 +97,8 @@ Status render(session::Session& session, const ShotOptions& options, const std::
   }
   if (shows_step(options)) shown.open(Show::kStep);
   // Nobody can choose a folder in a picture.
-  if (app.part<OwnCores>().runs())
-    app.state().own<StepState>().folder =
-        source_folder_of(session::program_of(session)->command(), "");
+  if (const std::string core = running_core(session); !core.empty())
+    app.state().own<StepState>().folder = app.part<CoreInShell>().source_folder(core);
   if (options.view == "set-up") {
     if (std::string why = shown.why_not(Show::kSetUp); !why.empty())
       return Error{Code::kInvalidArgument, std::move(why)};

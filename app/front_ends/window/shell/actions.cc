@@ -6,11 +6,10 @@
 #include "app/front_ends/window/common/recovering.h"
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/lessons/puzzling.h"
-#include "app/front_ends/window/features/own_core/core_state.h"
-#include "app/front_ends/window/features/own_core/own_cores.h"
 #include "app/front_ends/window/state/file_dialog.h"
 #include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/state/outside.h"
+#include "app/front_ends/window/state/program.h"
 
 namespace ui {
 
@@ -25,7 +24,7 @@ void ask_for_run(Common& app) {
   dialog.seed = given ? DialogState{}.seed : std::to_string(view.config.seed);
   dialog.nodes = given ? DialogState{}.nodes : std::to_string(view.nodes.size());
   dialog.is_etcd = !view.config.is_figure_2();
-  app.state().own<CoreState>().go_on = app.part<OwnCores>().runs();
+  dialog.keeps_core = !running_core(app.session()).empty();
   open_dialog(app, Dialog::kNew);
 }
 
@@ -83,57 +82,57 @@ std::string why_no_menu_entry(Common& /*app*/) {
 // Each row has two lines: first the key and the texts, then the effect and `why_off`.
 // clang-format off
 constexpr auto kShellActions = std::to_array<ActionInfo>({
-    {action::kNewRun, Menu::kFile, 10, "New run…", "Ctrl+N", 'N', true, "Start again at tick 0", "Same seed and same actions: the same run.",
+    {action::kNewRun, Menu::kFile, 10, tr_later("New run…"), "Ctrl+N", 'N', true, tr_later("Start again at tick 0"), tr_later("Same seed and same actions: the same run."),
      OnWindow{.act = ask_for_run}},
-    {action::kOpen, Menu::kFile, 30, "Open…", "Ctrl+O", 'O', true, "Open a recording, a scenario or a folder of databases", "The run is replayed to its end.",
+    {action::kOpen, Menu::kFile, 30, tr_later("Open…"), "Ctrl+O", 'O', true, tr_later("Open a recording, a scenario or a folder of databases"), tr_later("The run is replayed to its end."),
      OnWindow{.act = ask_for_file, .keeps_welcome = true}, kAfterLine},
-    {action::kRecent, Menu::kFile, 40, "Open recent", "", 0, false, "Runs, scenarios and folders that you have opened or saved", "",
+    {action::kRecent, Menu::kFile, 40, tr_later("Open recent"), "", 0, false, tr_later("Runs, scenarios and folders that you have opened or saved"), "",
      OnWindow{.why_off = why_nothing_recent, .submenu = Menu::kRecent}},
-    {action::kExamples, Menu::kFile, 50, "Open an example…", "", 0, false, "A dozen short runs to watch and step through", "",
+    {action::kExamples, Menu::kFile, 50, tr_later("Open an example…"), "", 0, false, tr_later("A dozen short runs to watch and step through"), "",
      OnWindow{.act = [](Common& app) { open_dialog(app, Dialog::kExamples); }}},
-    {action::kRecover, Menu::kFile, 60, "Recover…", "", 0, false, "Open work that was not saved when Raftarium ended", "",
+    {action::kRecover, Menu::kFile, 60, tr_later("Recover…"), "", 0, false, tr_later("Open work that was not saved when Raftarium ended"), "",
      OnWindow{.act = [](Common& app) { offer_spares(app.leaving(), app.state()); }, .keeps_welcome = true}},
-    {action::kSave, Menu::kFile, 70, "Save", "Ctrl+S", 'S', true, "Save the scenario, run, story or drawing that you see", "",
+    {action::kSave, Menu::kFile, 70, tr_later("Save"), "Ctrl+S", 'S', true, tr_later("Save the scenario, run, story or drawing that you see"), "",
      OnWindow{.act = [](Common& app) { app.shown_work().save_again(); }, .needs = Needs::kSaving, .use = Use::kSaving}},
-    {action::kSaveAs, Menu::kFile, 80, "Save as…", "", 0, false, "Save it under another name", "",
+    {action::kSaveAs, Menu::kFile, 80, tr_later("Save as…"), "", 0, false, tr_later("Save it under another name"), "",
      OnWindow{.act = [](Common& app) { app.shown_work().save_under_another_name(); }, .needs = Needs::kSaving, .use = Use::kSaving}},
-    {action::kSaveRecording, Menu::kNone, 100, "Save as recording…", "", 0, false, "Save the run with all its branches", "",
+    {action::kSaveRecording, Menu::kNone, 100, tr_later("Save as recording…"), "", 0, false, tr_later("Save the run with all its branches"), "",
      OnWindow{.act = [](Common& app) { app.files().save_under_another_name(); }, .needs = Needs::kSaving, .use = Use::kRun, .needs_run = true}},
-    {action::kKeepFolder, Menu::kFile, 110, "Keep the SQLite databases in a folder…", "", 0, false, "Write each node's database to a file, and keep it up to date", "",
+    {action::kKeepFolder, Menu::kFile, 110, tr_later("Keep the SQLite databases in a folder…"), "", 0, false, tr_later("Write each node's database to a file, and keep it up to date"), "",
      OnWindow{.act = ask_where_to_keep, .why_off = why_no_keeping, .on = [](const UiState& state) { return !state.kept.folder.empty(); }, .needs = Needs::kSaving, .use = Use::kRun, .needs_run = true}},
-    {action::kQuit, Menu::kFile, 170, "Quit", "Ctrl+Q", 'Q', true, "Close the window", "",
+    {action::kQuit, Menu::kFile, 170, tr_later("Quit"), "Ctrl+Q", 'Q', true, tr_later("Close the window"), "",
      OnWindow{.act = quit, .why_off = why_no_quit, .keeps_welcome = true}, kAfterLine},
-    {action::kMode, Menu::kView, 870, "Mode", "", 0, false, "Choose what the window is for", "",
+    {action::kMode, Menu::kView, 870, tr_later("Mode"), "", 0, false, tr_later("Choose what the window is for"), "",
      OnWindow{.submenu = Menu::kMode}},
-    {action::kDark, Menu::kView, 1340, "Dark window", "", 0, false, "Dark theme", "The class picture has its own switch in Settings.",
+    {action::kDark, Menu::kView, 1340, tr_later("Dark window"), "", 0, false, tr_later("Dark theme"), tr_later("The class picture has its own switch in Settings."),
      OnWindow{.act = [](Common& app) { app.state().theme = &scene::dark_theme(); }, .on = [](const UiState& state) { return state.theme == &scene::dark_theme(); }, .keeps_welcome = true}, kAfterLine},
-    {action::kLight, Menu::kView, 1350, "Light window", "", 0, false, "Light theme", "",
+    {action::kLight, Menu::kView, 1350, tr_later("Light window"), "", 0, false, tr_later("Light theme"), "",
      OnWindow{.act = [](Common& app) { app.state().theme = &scene::light_theme(); }, .on = [](const UiState& state) { return state.theme == &scene::light_theme(); }, .keeps_welcome = true}},
-    {action::kProjector, Menu::kView, 1360, "High contrast", "", 0, false, "High contrast: larger type, stronger lines", "",
+    {action::kProjector, Menu::kView, 1360, tr_later("High contrast"), "", 0, false, tr_later("High contrast: larger type, stronger lines"), "",
      OnWindow{.act = [](Common& app) { app.state().theme = &scene::projector_theme(); }, .on = [](const UiState& state) { return state.theme == &scene::projector_theme(); }, .keeps_welcome = true}},
-    {action::kLanguageAndSize, Menu::kView, 1370, "Language and size", "", 0, false, "Choose the language and the size of the text", "",
+    {action::kLanguageAndSize, Menu::kView, 1370, tr_later("Language and size"), "", 0, false, tr_later("Choose the language and the size of the text"), "",
      OnWindow{.submenu = Menu::kLanguageAndSize}, kAfterLine},
-    {action::kEnglish, Menu::kLanguageAndSize, 1380, "English", "", 0, false, "English words", "",
+    {action::kEnglish, Menu::kLanguageAndSize, 1380, tr_later("English"), "", 0, false, tr_later("English words"), "",
      OnWindow{.act = [](Common& app) { app.state().language = words::Language::kEnglish; }, .on = [](const UiState& state) { return state.language == words::Language::kEnglish; }, .keeps_welcome = true}, kAfterLine},
-    {action::kChinese, Menu::kLanguageAndSize, 1390, "中文", "", 0, false, "Chinese words", "",
+    {action::kChinese, Menu::kLanguageAndSize, 1390, tr_later("中文"), "", 0, false, tr_later("Chinese words"), "",
      OnWindow{.act = [](Common& app) { app.state().language = words::Language::kChinese; }, .why_off = [](Common& app) { return app.look().why_no_chinese(); }, .on = [](const UiState& state) { return state.language == words::Language::kChinese; }, .keeps_welcome = true}},
-    {action::kLarger, Menu::kLanguageAndSize, 1400, "Larger", "Ctrl++", key::kEqual, true, "Larger text and shapes, up to 300 %", "",
+    {action::kLarger, Menu::kLanguageAndSize, 1400, tr_later("Larger"), "Ctrl++", key::kEqual, true, tr_later("Larger text and shapes, up to 300 %"), "",
      OnWindow{.act = [](Common& app) { app.look().larger(); }, .keeps_welcome = true}, kAfterLine},
-    {action::kSmaller, Menu::kLanguageAndSize, 1410, "Smaller", "Ctrl+−", key::kMinus, true, "Smaller text and shapes, down to 75 %", "",
+    {action::kSmaller, Menu::kLanguageAndSize, 1410, tr_later("Smaller"), "Ctrl+−", key::kMinus, true, tr_later("Smaller text and shapes, down to 75 %"), "",
      OnWindow{.act = [](Common& app) { app.look().smaller(); }, .keeps_welcome = true}},
-    {action::kNaturalSize, Menu::kLanguageAndSize, 1420, "Natural size", "Ctrl+0", key::k0, true, "Back to 100 %", "",
+    {action::kNaturalSize, Menu::kLanguageAndSize, 1420, tr_later("Natural size"), "Ctrl+0", key::k0, true, tr_later("Back to 100 %"), "",
      OnWindow{.act = [](Common& app) { app.state().scale = 1; }, .keeps_welcome = true}},
-    {action::kSettings, Menu::kView, 1430, "Settings…", "Ctrl+,", ',', true, "Theme, size, language, motion", "They are kept for the next start.",
+    {action::kSettings, Menu::kView, 1430, tr_later("Settings…"), "Ctrl+,", ',', true, tr_later("Theme, size, language, motion"), tr_later("They are kept for the next start."),
      OnWindow{.act = open_settings, .keeps_welcome = true}},
-    {action::kPalette, Menu::kHelp, 1750, "Find an action…", "Ctrl+P", 'P', true, "Type to find any action", "",
+    {action::kPalette, Menu::kHelp, 1750, tr_later("Find an action…"), "Ctrl+P", 'P', true, tr_later("Type to find any action"), "",
      OnWindow{.act = open_palette, .keeps_welcome = true}},
-    {action::kManual, Menu::kHelp, 1760, "Manual", "", 0, false, "First steps, how to teach and debug, and the reference", "",
+    {action::kManual, Menu::kHelp, 1760, tr_later("Manual"), "", 0, false, tr_later("First steps, how to teach and debug, and the reference"), "",
      OnWindow{.act = [](Common& app) { open_dialog(app, Dialog::kManual); }}},
-    {action::kKeys, Menu::kHelp, 1790, "Keys", "", 0, false, "Every key", "",
+    {action::kKeys, Menu::kHelp, 1790, tr_later("Keys"), "", 0, false, tr_later("Every key"), "",
      OnWindow{.act = open_keys}},
-    {action::kMenuEntry, Menu::kHelp, 1800, "Add to the menu…", "", 0, false, "Start Raftarium from the desktop's menu, and open recordings with a double click", "",
+    {action::kMenuEntry, Menu::kHelp, 1800, tr_later("Add to the menu…"), "", 0, false, tr_later("Start Raftarium from the desktop's menu, and open recordings with a double click"), "",
      OnWindow{.act = [](Common& app) { show_dialog(app.state(), Dialog::kMenuEntry); }, .why_off = why_no_menu_entry}, kAfterLine},
-    {action::kEscape, Menu::kNone, 1810, "Close, or clear the selection", "Esc", key::kEscape, false, "", "",
+    {action::kEscape, Menu::kNone, 1810, tr_later("Close, or clear the selection"), "Esc", key::kEscape, false, "", "",
      OnWindow{.act = [](Common& app) { app.escape(); }, .keeps_welcome = true}},
 });
 // clang-format on

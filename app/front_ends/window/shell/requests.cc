@@ -1,9 +1,8 @@
 #include "app/front_ends/window/shell/requests.h"
 
 #include "app/front_ends/window/common/common.h"
+#include "app/front_ends/window/common/core_in_shell.h"
 #include "app/front_ends/window/common/recovering.h"
-#include "app/front_ends/window/features/own_core/core_state.h"
-#include "app/front_ends/window/features/own_core/own_cores.h"
 #include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/program.h"
@@ -11,12 +10,12 @@
 namespace ui {
 
 void carry_out(const StartRun& ask, Common& app) {
-  app.files().leave([&app, ask] {
+  app.files().leave([&app, ask, keeps_core = app.state().dialog.keeps_core] {
     // The new run may use the same program as the current run.
-    const std::string core = app.state().own<CoreState>().go_on ? running_core(app.session()) : "";
+    const std::string core = keeps_core ? running_core(app.session()) : "";
     const Status started = core.empty()
                                ? app.files().start(ask.seed, ask.nodes, nullptr, ask.dialect)
-                               : app.part<OwnCores>().start(core, ask.seed, ask.nodes);
+                               : app.part<CoreInShell>().start(core, ask.seed, ask.nodes);
     app.state().playing = started.has_value();
     return started;
   });

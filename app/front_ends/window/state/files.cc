@@ -7,6 +7,7 @@
 #include "app/checking/explore/interaction_trace.h"
 #include "app/checking/file_kinds/output_guard.h"
 #include "app/explaining/explain/first_start.h"
+#include "app/explaining/step/open_trace.h"
 #include "app/front_ends/window/state/built_in_texts.h"
 #include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/state/outside.h"
@@ -297,7 +298,7 @@ Status Files::open_recording(const std::string& path, const session::Target& at)
 }
 
 Status Files::open_trace(const std::string& path, const session::Target& at) {
-  RAFT_TRY_ASSIGN(explain::TraceRun trace, explain::TraceRun::open(path));
+  RAFT_TRY_ASSIGN(auto trace, explain::open_trace(path));
   return show_trace(std::move(trace), path, at);
 }
 
@@ -305,14 +306,14 @@ Status Files::open_interaction(const std::string& path, const session::Target& a
   RAFT_TRY_ASSIGN(const std::string text, files::read_text_file(path, session::kMaxFileBytes));
   auto trace = explore::interaction_trace(text);
   if (!trace) return Error{trace.error().code, path + ": " + trace.error().message};
-  RAFT_TRY_ASSIGN(explain::TraceRun run, explain::TraceRun::read(*trace, path));
+  RAFT_TRY_ASSIGN(auto run, explain::trace_of_text(*trace, path));
   return show_trace(std::move(run), path, at);
 }
 
-Status Files::show_trace(explain::TraceRun trace, const std::string& path,
+Status Files::show_trace(std::unique_ptr<explain::Trace> trace, const std::string& path,
                          const session::Target& at) {
-  RAFT_TRY(trace.go_to(at));
-  const auto& remarks = trace.report().remarks;
+  RAFT_TRY(trace->go_to(at));
+  const auto& remarks = trace->report().remarks;
   const std::string remark = remarks.empty() ? "" : tr("remark: {1}", remarks.front());
   come_back();
   keeping_->leave(session_);

@@ -11,7 +11,7 @@
 #include <tuple>
 #include <vector>
 
-#include "app/addons/own_raft/trace_run/trace_run.h"
+#include "app/explaining/explain/trace.h"
 #include "app/front_ends/window/state/leaving.h"
 #include "app/front_ends/window/state/work.h"
 #include "app/simulation/session/folder_trouble.h"
@@ -74,7 +74,8 @@ class Files final : public Work {
   // Opens a trace from any Raft implementation. The session stays in memory while the trace is
   // shown.
   Status open_trace(const std::string& path, const session::Target& at);
-  Status show_trace(explain::TraceRun trace, const std::string& path, const session::Target& at);
+  Status show_trace(std::unique_ptr<explain::Trace> trace, const std::string& path,
+                    const session::Target& at);
   // Runs one of etcd's interaction files on bare Raft cores (without servers or disks), and shows
   // the result as a trace.
   Status open_interaction(const std::string& path, const session::Target& at);

@@ -9,7 +9,7 @@
 #include "app/checking/drawn/occurrence.h"
 #include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/timer_words.h"
-#include "app/addons/own_raft/trace_run/trace_run.h"
+#include "app/explaining/explain/trace.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/puzzle_run.h"
@@ -110,7 +110,7 @@ void Playback::halt() {
   state_.notice.clear();
 }
 
-void Playback::begin(explain::TraceRun trace) {
+void Playback::begin(std::unique_ptr<explain::Trace> trace) {
   session_.cancel_seek();
   begin();
   trace_ = traced_run(std::move(trace));

@@ -65,7 +65,7 @@ class Playback {
   std::uint64_t event();
   // Starts showing a new run: the session's run, or a trace. A lesson or puzzle closes.
   void begin();
-  void begin(explain::TraceRun trace);
+  void begin(std::unique_ptr<explain::Trace> trace);
   // What belongs to the shown run, apart from the session.
   struct Belongings {
     std::unique_ptr<Run> trace;

@@ -17,7 +17,7 @@
 #include "app/simulation/session/session.h"
 
 namespace explain {
-class TraceRun;
+class Trace;
 }
 namespace step {
 class HitFinder;
@@ -46,7 +46,7 @@ class Run : public ShownRun {
   };
   virtual Futures futures() = 0;
 
-  virtual explain::TraceRun* trace() { return nullptr; }
+  virtual explain::Trace* trace() { return nullptr; }
 
   // On an error nothing changes.
   virtual Status act(const sim::Command& command) = 0;
@@ -127,6 +127,6 @@ class SessionRun final : public Run {
 };
 
 // Returns a run that shows the trace. The user can look at it but cannot act on it.
-std::unique_ptr<Run> traced_run(explain::TraceRun trace);
+std::unique_ptr<Run> traced_run(std::unique_ptr<explain::Trace> trace);
 
 }  // namespace ui

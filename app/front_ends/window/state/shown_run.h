@@ -19,7 +19,7 @@ namespace check {
 struct Violation;
 }
 namespace explain {
-class TraceRun;
+class Trace;
 class NodeDatabase;
 struct Forecast;
 struct MessageKnowledge;
@@ -84,7 +84,7 @@ class ShownRun {
   virtual explain::NodeDatabase* database(raft::NodeId /*node*/) const { return nullptr; }
 
   // Returns the trace, or null for a simulated run.
-  virtual const explain::TraceRun* shown_trace() const { return nullptr; }
+  virtual const explain::Trace* shown_trace() const { return nullptr; }
   // Returns the name of the trace file, or an empty string for a simulated run.
   virtual std::string file() const { return ""; }
   // For a trace: the number of lines played so far, and the total.

@@ -150,10 +150,11 @@ struct DialogState {
   float scroll = 0;    // how far the dialog is scrolled
   float body_height = 0, foot_height = 0;  // as measured in the last frame
   std::string seed = "1", nodes = "5";
-  bool is_etcd = true;    // the dialect of a new run
-  std::string name;       // the learner's name, for the file of answers
-  std::string overwrite;  // the existing file that the user was warned about
-  bool sure = false;      // the user has clicked Forget once; a second click confirms
+  bool keeps_core = true;  // a new run has the same own core as the shown one
+  bool is_etcd = true;     // the dialect of a new run
+  std::string name;        // the learner's name, for the file of answers
+  std::string overwrite;   // the existing file that the user was warned about
+  bool sure = false;       // the user has clicked Forget once; a second click confirms
   std::string error;
   std::string unsaved_question;
   std::vector<Spare> spares;

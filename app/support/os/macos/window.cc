@@ -8,6 +8,8 @@
 
 // GLFW's own header for this would include Apple's frameworks.
 extern "C" id glfwGetCocoaWindow(GLFWwindow* window);
+extern "C" std::uint32_t glfwGetCocoaMonitor(GLFWmonitor* monitor);
+extern "C" int CGDisplayIsBuiltin(std::uint32_t display);
 
 namespace os {
 namespace {
@@ -32,6 +34,10 @@ void hint_window() { glfwWindowHint(GLFW_OPENGL_FORWARD_COMPAT, GLFW_TRUE); }
 bool load_opengl() { return true; }
 void place_candidates(GLFWwindow* /*window*/, int /*x*/, int /*y*/) {}
 void allow_input_method(GLFWwindow* /*window*/, bool /*allowed*/) {}
+
+bool is_built_in_screen(GLFWmonitor* monitor) {
+  return CGDisplayIsBuiltin(glfwGetCocoaMonitor(monitor)) != 0;
+}
 
 void keep_in_front(GLFWwindow* window, bool in_front) {
   constexpr long kNormalLevel = 0, kAboveMenuBar = 25;

@@ -59,10 +59,10 @@ struct Outline {
   std::string file{};                // of the lesson, beside which its pictures are
 };
 
-// Here, a step with `raft wall` blocks says only those (docs/lessons.md). Any other step's scene has the
-// prose before its first question, and the moment at which that prose ends. Later prose goes with
-// the answer. Prose before and after a task gets a scene each. An answer comes before the step that
-// tells it. Trimmed steps have no scenes (trimmed_steps.h). REQUIRES: played.is_whole().
+// Here, a step with `raft wall` blocks says only those (docs/lessons.md). Any other step's scene
+// has the prose before its first question, and the moment at which that prose ends. Later prose
+// goes with the answer. Prose before and after a task gets a scene each. An answer comes before the
+// step that tells it. Trimmed steps have no scenes (trimmed_steps.h). REQUIRES: played.is_whole().
 Outline outline_of(const Played& played);
 // The same with the scenes of trimmed steps, which an editor still shows.
 Outline outline_for_editing(const Played& played);

@@ -1,6 +1,6 @@
 // Bundle joins the files of app/addons/own_raft/lab into the one file that students get. Run it in app/addons/own_raft/lab:
 //
-//	go run ./bundle > ../../assets/lab/lab.go
+//	go run ./bundle > ../../../../assets/lab/lab.go
 package main
 
 import (

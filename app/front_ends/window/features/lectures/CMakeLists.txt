@@ -2,7 +2,6 @@ target_sources(ui PRIVATE
   acting.cc
   actions.cc
   audience.cc
-  classroom.cc
   feature.cc
   hall_actions.cc
   hands.cc
@@ -24,6 +23,4 @@ target_sources(ui PRIVATE
   panels/class_view.cc
   panels/demo.cc
   panels/detours.cc
-  panels/hall.cc
-  panels/room_controls.cc
-  panels/room_dialog.cc)
+  panels/hall.cc)

@@ -4,10 +4,9 @@
 #include <cstddef>
 #include <utility>
 
-#include "app/addons/room/wall/wall.h"
-#include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
+#include "app/front_ends/window/features/lectures/phones.h"
 #include "app/front_ends/window/features/watch/panels/what_if_pane.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
@@ -18,12 +17,12 @@ using presenting::Overlay;
 
 constexpr const char *kUndoButton = "undo", *kDetourButton = "lessons";
 
-Acting::Acting(UiState& state, Playback& playback, Lecture& lecture, const Classroom& classroom)
-    : state_(state), playback_(playback), lecture_(lecture), classroom_(classroom) {}
+Acting::Acting(UiState& state, Playback& playback, Lecture& lecture, const Phones& phones)
+    : state_(state), playback_(playback), lecture_(lecture), phones_(phones) {}
 
 bool Acting::is_on() const {
   return has_audience(state_) && !state_.shown.hides_run() && !state_.shown.has(Show::kPuzzle) &&
-         !wall::covers(classroom_.host());
+         !phones_.covers();
 }
 
 presenting::Lecture* Acting::script() {

@@ -13,7 +13,7 @@
 
 namespace ui {
 
-class Classroom;
+class Phones;
 class Lecture;
 class Playback;
 struct UiState;
@@ -21,7 +21,7 @@ struct UiState;
 class Acting {
  public:
   // The arguments must outlive this object.
-  Acting(UiState& state, Playback& playback, Lecture& lecture, const Classroom& classroom);
+  Acting(UiState& state, Playback& playback, Lecture& lecture, const Phones& phones);
 
   // False if the class sees no run to act on, such as drawn logs, a puzzle or a room's code.
   bool is_on() const;
@@ -63,7 +63,7 @@ class Acting {
   UiState& state_;
   Playback& playback_;
   Lecture& lecture_;
-  const Classroom& classroom_;
+  const Phones& phones_;
   presenting::Controls controls_;
   std::array<std::optional<presenting::Overlay>, 4> overlays_;
   std::array<bool, 4> drawn_{};

@@ -4,10 +4,10 @@
 
 #include "app/front_ends/window/common/common.h"
 #include "app/front_ends/window/features/draw_logs/setting_up.h"
-#include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/hall_actions.h"
 #include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
+#include "app/front_ends/window/features/lectures/phones.h"
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/lessons/puzzling.h"
 #include "app/front_ends/window/state/file_dialog.h"
@@ -18,7 +18,7 @@ namespace {
 
 // Page Up and Page Down turn the page of whatever is open, because a remote has only these keys.
 void previous_bookmark(Common& app) {
-  if (app.part<Classroom>().put_away()) return;
+  if (app.part<Phones>().put_away()) return;
   if (app.part<Puzzling>().puzzle() != nullptr) return app.part<Puzzling>().step_back();
   if (app.part<Lecture>().turn(false)) return;
   if (app.part<Guide>().lesson() != nullptr) return app.part<Guide>().back();
@@ -26,7 +26,7 @@ void previous_bookmark(Common& app) {
 }
 
 void next_bookmark(Common& app) {
-  if (app.part<Classroom>().put_away() || app.part<SettingUp>().go_on()) return;
+  if (app.part<Phones>().put_away() || app.part<SettingUp>().go_on()) return;
   if (app.part<Puzzling>().puzzle() != nullptr) return app.part<Puzzling>().turn_page();
   if (app.part<Lecture>().turn(true)) return;
   if (app.part<Guide>().lesson() != nullptr) return app.part<Guide>().next();
@@ -67,64 +67,50 @@ void toggle_second_window(Common& app) {
 }
 
 void end_detour(Common& app) {
-  app.part<Classroom>().put_away();
+  app.part<Phones>().put_away();
   app.part<Lecture>().end_detour();
 }
 
 void resume_lecture(Common& app) {
-  app.part<Classroom>().put_away();
+  app.part<Phones>().put_away();
   app.part<Lecture>().resume();
 }
 
 // Each row has two lines: first the key and the texts, then the effect and `why_off`.
 // clang-format off
 constexpr auto kLecturesActions = std::to_array<ActionInfo>({
-    {action::kPreviousBookmark, Menu::kGoTo, 330, "Previous moment", "Page Up", key::kPageUp, false, "To the previous moment: a leader, a cut, a crash, a bookmark", "",
+    {action::kPreviousBookmark, Menu::kGoTo, 330, tr_later("Previous moment"), "Page Up", key::kPageUp, false, tr_later("To the previous moment: a leader, a cut, a crash, a bookmark"), "",
      OnWindow{.act = previous_bookmark, .use = Use::kRun}, kAfterLine},
-    {action::kNextBookmark, Menu::kGoTo, 340, "Next moment", "Page Down", key::kPageDown, false, "To the next moment: a leader, a cut, a crash, a bookmark", "",
+    {action::kNextBookmark, Menu::kGoTo, 340, tr_later("Next moment"), "Page Down", key::kPageDown, false, tr_later("To the next moment: a leader, a cut, a crash, a bookmark"), "",
      OnWindow{.act = next_bookmark, .use = Use::kPageDown}},
-    {action::kDemo, Menu::kView, 1190, "Class picture", "F11", key::kF11, false, "The picture for a class, on the whole screen", "Page Up and Page Down go from bookmark to bookmark. To end it, move the mouse to the top edge.",
+    {action::kDemo, Menu::kView, 1190, tr_later("Class picture"), "F11", key::kF11, false, tr_later("The picture for a class, on the whole screen"), tr_later("Page Up and Page Down go from bookmark to bookmark. To end it, move the mouse to the top edge."),
      OnWindow{.act = toggle_demo, .on = [](const UiState& state) { return state.shown.has(Show::kDemo); }, .opens = Show::kDemo}, kAfterLine},
-    {action::kDemoParts, Menu::kNone, 1200, "Ring, logs and tape", "", 0, false, "Show them on the whole screen, instead of the class picture", "",
+    {action::kDemoParts, Menu::kNone, 1200, tr_later("Ring, logs and tape"), "", 0, false, tr_later("Show them on the whole screen, instead of the class picture"), "",
      OnWindow{.act = [](Common& app) { app.state().own<DemoState>().parts = !app.state().own<DemoState>().parts; }, .why_off = [](Common& app) { return app.part<Lecture>().now() == nullptr ? "" : tr("A lesson or a lecture has only the class picture"); }, .on = [](const UiState& state) { return state.own<DemoState>().parts; }, .use = Use::kRun}},
-    {action::kNotes, Menu::kView, 1210, "Lecturer's notes", "F9", key::kF9, false, "What to say, the time, what comes next", "They come from the lesson.",
+    {action::kNotes, Menu::kView, 1210, tr_later("Lecturer's notes"), "F9", key::kF9, false, tr_later("What to say, the time, what comes next"), tr_later("They come from the lesson."),
      OnWindow{.act = toggle_notes, .on = [](const UiState& state) { return state.shown.has(Show::kNotes); }, .opens = Show::kNotes}},
-    {action::kSecondWindow, Menu::kView, 1220, "Window for the class", "", 0, false, "A second window with the picture alone; the notes stay here", "On the second screen, if there is one.",
+    {action::kSecondWindow, Menu::kView, 1220, tr_later("Window for the class"), "", 0, false, tr_later("A second window with the picture alone; the notes stay here"), tr_later("On the second screen, if there is one."),
      OnWindow{.act = toggle_second_window, .why_off = why_not_in_browser, .on = [](const UiState& state) { return state.presenter.wall; }}},
-    {action::kStartShowing, Menu::kNone, 1230, "Show it to the class", "F5", key::kF5, false, "On the projector if there is one, or else on this screen", "",
+    {action::kStartShowing, Menu::kNone, 1230, tr_later("Show it to the class"), "F5", key::kF5, false, tr_later("On the projector if there is one, or else on this screen"), "",
      OnWindow{.act = start_showing, .why_off = [](Common& app) { return in_lecture(app) ? "" : tr("No lecture is open"); }}, false, KeyScope::kRemote},
-    {action::kBlack, Menu::kNone, 1240, "Black screen", "B", 'B', false, "Hide the picture from the class, or bring it back", "",
+    {action::kBlack, Menu::kNone, 1240, tr_later("Black screen"), "B", 'B', false, tr_later("Hide the picture from the class, or bring it back"), "",
      OnWindow{.act = toggle_black, .why_off = why_no_black, .on = [](const UiState& state) { return state.own<HallState>().black; }}, false, KeyScope::kRemote},
-    {action::kSwapScreens, Menu::kNone, 1250, "Swap screens", "", 0, false, "Your notes and the class's window change places", "",
+    {action::kSwapScreens, Menu::kNone, 1250, tr_later("Swap screens"), "", 0, false, tr_later("Your notes and the class's window change places"), "",
      OnWindow{.act = [](Common& app) { app.state().own<HallState>().swap = true; }, .why_off = why_no_swap}},
-    {action::kSceneStart, Menu::kNone, 1260, "This step, from its start", "Home", key::kHome, false, "With notes: back to the start of this step or scene", "What you did is kept as a branch.",
+    {action::kSceneStart, Menu::kNone, 1260, tr_later("This step, from its start"), "Home", key::kHome, false, tr_later("With notes: back to the start of this step or scene"), tr_later("What you did is kept as a branch."),
      OnWindow{.act = [](Common& app) { app.part<Lecture>().scene_from_start(); }, .use = Use::kRun}, false, KeyScope::kLecture},
-    {action::kLessonStart, Menu::kNone, 1270, "This scene, from its start", "Ctrl+Home", key::kHome, true, "With notes: back to the first step of the lesson", "What you did is kept as a branch.",
+    {action::kLessonStart, Menu::kNone, 1270, tr_later("This scene, from its start"), "Ctrl+Home", key::kHome, true, tr_later("With notes: back to the first step of the lesson"), tr_later("What you did is kept as a branch."),
      OnWindow{.act = [](Common& app) { app.part<Lecture>().lesson_from_start(); }, .use = Use::kRun}, false, KeyScope::kLecture},
-    {action::kHealthy, Menu::kNone, 1280, "A healthy cluster with its first leader", "", 0, false, "Back to the first leader of this run", "",
+    {action::kHealthy, Menu::kNone, 1280, tr_later("A healthy cluster with its first leader"), "", 0, false, tr_later("Back to the first leader of this run"), "",
      OnWindow{.act = [](Common& app) { app.part<Lecture>().healthy_cluster(); }, .use = Use::kRun}},
-    {action::kRestartClock, Menu::kNone, 1290, "Start the clock again", "", 0, false, "Start the clock again", "",
+    {action::kRestartClock, Menu::kNone, 1290, tr_later("Start the clock again"), "", 0, false, tr_later("Start the clock again"), "",
      OnWindow{.act = [](Common& app) { app.part<Lecture>().start_clock(); }}},
-    {action::kEndDetour, Menu::kNone, 1292, "Back to the lecture", "", 0, false, "End the detour, and return to the slide that you left", "",
+    {action::kEndDetour, Menu::kNone, 1292, tr_later("Back to the lecture"), "", 0, false, tr_later("End the detour, and return to the slide that you left"), "",
      OnWindow{.act = end_detour, .why_off = [](Common& app) { return app.part<Lecture>().waiting() != nullptr ? "" : tr("You are not on a detour"); }}},
-    {action::kResumeLecture, Menu::kNone, 1294, "Go on where you stopped", "", 0, false, "Return to the slide and the time at which this lecture was closed", "",
+    {action::kResumeLecture, Menu::kNone, 1294, tr_later("Go on where you stopped"), "", 0, false, tr_later("Return to the slide and the time at which this lecture was closed"), "",
      OnWindow{.act = resume_lecture, .why_off = [](Common& app) { return app.part<Lecture>().offered_stop() ? "" : tr("There is no earlier place to go on from"); }}},
-    {action::kEndLecture, Menu::kLesson, 1570, "End the lecture", "", 0, false, "Close the lecture and the notes. The run stays", "",
+    {action::kEndLecture, Menu::kLesson, 1570, tr_later("End the lecture"), "", 0, false, tr_later("Close the lecture and the notes. The run stays"), "",
      OnWindow{.act = [](Common& app) { app.part<Lecture>().end(); }, .why_off = [](Common& app) { return app.state().shown.has(Show::kNotes) ? "" : app.state().shown.why_missing(Show::kLecture); }}},
-    {action::kRoom, Menu::kLesson, 1590, "Open a room…", "", 0, false, "Let the class vote with its phones", "While a room is open, this shows its buttons.",
-     OnWindow{.act = [](Common& app) { open_dialog(app, Dialog::kRoom, usual_room()); }}},
-    {action::kRoomCode, Menu::kNone, 1600, "Show the code", "J", 'J', false, "Show the room's QR code on the wall, or put it away", "",
-     OnWindow{.act = [](Common& app) { app.part<Classroom>().switch_code(); }, .why_off = [](Common& app) { return app.part<Classroom>().why_closed(); }}},
-    {action::kVoteAgain, Menu::kNone, 1610, "Vote again", "Q", 'Q', false, "The class talks it over, and votes a second time", "",
-     OnWindow{.act = [](Common& app) { app.part<Classroom>().vote_again(); }, .why_off = [](Common& app) { return app.part<Classroom>().why_no_second_vote(); }}},
-    {action::kGremlins, Menu::kNone, 1620, "Gremlins", "Z", 'Z', false, "For 30 seconds, each phone may crash one node or cut one link", "",
-     OnWindow{.act = [](Common& app) { app.part<Classroom>().switch_game(room::GameKind::kGremlins); }, .why_off = [](Common& app) { return app.part<Classroom>().why_no_game(); }, .opens = Show::kGame}},
-    {action::kHandOver, Menu::kNone, 1630, "Hand over", "O", 'O', false, "Let one phone steer the cluster, or take it back", "",
-     OnWindow{.act = [](Common& app) { app.part<Classroom>().switch_game(room::GameKind::kSteering); }, .why_off = [](Common& app) { return app.part<Classroom>().why_no_game(); }, .opens = Show::kGame}},
-    {action::kSaveTallies, Menu::kNone, 1640, "Save the tallies…", "", 0, false, "Write the votes for each answer to a CSV file", "",
-     OnWindow{.act = [](Common& app) { ask_where_to_write(app.state(), Writing::kTallies, "tallies.csv"); }, .why_off = [](Common& app) { return app.part<Classroom>().has_tallies() ? "" : tr("Nobody has voted yet"); }}},
-    {action::kCloseRoom, Menu::kNone, 1650, "Close the room", "", 0, false, "The room forgets its phones and their votes", "",
-     OnWindow{.act = [](Common& app) { app.part<Classroom>().close(); app.state().dialog.open = Dialog::kNone; }, .why_off = [](Common& app) { return app.part<Classroom>().why_closed(); }}},
 });
 // clang-format on
 

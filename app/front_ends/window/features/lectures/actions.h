@@ -1,4 +1,4 @@
-// The actions of lectures, demo mode and rooms.
+// The actions of lectures and demo mode.
 #pragma once
 
 #include <span>
@@ -24,12 +24,6 @@ inline constexpr Action kEndDetour{"lecture.end_detour"};
 inline constexpr Action kResumeLecture{"lecture.resume"};
 inline constexpr Action kEndLecture{"lecture.end"};
 inline constexpr Action kRoom{"room.open"};
-inline constexpr Action kRoomCode{"room.code"};
-inline constexpr Action kVoteAgain{"room.again"};
-inline constexpr Action kGremlins{"room.gremlins"};
-inline constexpr Action kHandOver{"room.hand_over"};
-inline constexpr Action kSaveTallies{"room.tallies"};
-inline constexpr Action kCloseRoom{"room.close"};
 }  // namespace action
 
 std::span<const ActionInfo> lectures_actions();

@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "app/front_ends/window/features/lectures/acting.h"
-#include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/hands.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
+#include "app/front_ends/window/features/lectures/phones.h"
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/state/look.h"
 #include "app/front_ends/window/state/playback.h"
@@ -16,19 +16,19 @@
 namespace ui {
 
 Audience::Audience(UiState& state, Playback& playback, Look& look, Guide& guide, Lecture& lecture,
-                   Classroom& classroom)
+                   Phones& phones)
     : state_(state),
       playback_(playback),
       look_(look),
       guide_(guide),
       lecture_(lecture),
-      classroom_(classroom),
-      acting_(std::make_unique<Acting>(state, playback, lecture, classroom)) {}
+      phones_(phones),
+      acting_(std::make_unique<Acting>(state, playback, lecture, phones)) {}
 
 Audience::~Audience() = default;
 
 double Audience::ticks_per_second() const {
-  if (classroom_.busy() && classroom_.plays()) return classroom_.host()->game()->ticks_per_second();
+  if (phones_.busy() && phones_.plays()) return phones_.ticks_per_second();
   if (playback_.busy() || playback_.moves()) return 1;
   if (acting_->holds_time()) return 0;
   if (!state_.playing) return acting_->controls().ticks_per_second();
@@ -78,13 +78,11 @@ void Audience::follow_question() {
   hall.bars = counted.second;
 }
 
-wall::Voters Audience::voters() const {
-  wall::Voters voters{classroom_.host()};
+Phones::Hands Audience::shown_hands() const {
   const auto& hall = state_.own<HallState>();
-  if (!hall.bars || board_.question.predict == nullptr) return voters;
+  if (!hall.bars || board_.question.predict == nullptr) return {};
   const Hands hands = count_hands(hall.hands, board_.question.predict->choices.size());
-  if (hands.refusal.empty()) voters.hands = hands.of;
-  return voters;
+  return hands.refusal.empty() ? hands.of : Phones::Hands();
 }
 
 void Audience::follow(double seconds, std::optional<presenting::DrawnBoard> drawn,
@@ -102,7 +100,7 @@ void Audience::follow(double seconds, std::optional<presenting::DrawnBoard> draw
     return;
   }
   if (sees_lecture_) {
-    sight_ = lecture->show({seconds, ticks_per_second(), classroom_.plays()});
+    sight_ = lecture->show({seconds, ticks_per_second(), phones_.plays()});
     acting_->show(lecture->stage(), sight_);
     board_ = lecture->board();
     jumps_ = lecture->jumps();
@@ -115,9 +113,9 @@ void Audience::follow(double seconds, std::optional<presenting::DrawnBoard> draw
   if (drawn_) board_ = drawn_->board();
   follow_question();
   const auto& hall = state_.own<HallState>();
-  classroom_.show(seconds, {sees_lecture_ ? lecture->stage().view() : playback_.run().view(),
-                            board_, &sight_, hall.frozen || hall.black});
-  wall::add_room(sight_, voters(), board_.question.decided);
+  phones_.show(seconds, sees_lecture_ ? lecture->stage().view() : playback_.run().view(), board_,
+               sight_, hall.frozen || hall.black);
+  phones_.add_to(sight_, shown_hands(), board_.question.decided);
 }
 
 const picture::Marks& Audience::draw(Place place, const scene::Pen& pen, const scene::Box& box,

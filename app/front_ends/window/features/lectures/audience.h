@@ -11,13 +11,12 @@
 #include <utility>
 #include <vector>
 
-#include "app/addons/room/wall/wall.h"
+#include "app/front_ends/window/features/lectures/phones.h"
 #include "app/presenting/drawn_board.h"
 
 namespace ui {
 
 class Acting;
-class Classroom;
 class Guide;
 class Lecture;
 class Look;
@@ -28,7 +27,7 @@ class Audience {
  public:
   // The arguments must outlive this object.
   Audience(UiState& state, Playback& playback, Look& look, Guide& guide, Lecture& lecture,
-           Classroom& classroom);
+           Phones& phones);
   ~Audience();
 
   // Call once per frame, before the panels are drawn. `drawn` is what Draw logs shows, and `proof`
@@ -40,7 +39,8 @@ class Audience {
   const presenting::Board& board() const { return board_; }
   // False while drawn logs or a proof cover the lecture, or if there is none.
   bool sees_lecture() const { return sees_lecture_; }
-  wall::Voters voters() const;
+  // The hands that the lecturer has typed. It is empty unless the class sees them.
+  Phones::Hands shown_hands() const;
   Acting& acting() const { return *acting_; }
 
   // Each place keeps its last picture, because most frames show the same again.
@@ -69,7 +69,7 @@ class Audience {
   Look& look_;
   Guide& guide_;
   Lecture& lecture_;
-  Classroom& classroom_;
+  Phones& phones_;
   std::unique_ptr<Acting> acting_;
   presenting::LiveSight live_;
   std::uint64_t run_ = 0;  // Playback::runs() at the last look

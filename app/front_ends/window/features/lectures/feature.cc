@@ -1,4 +1,4 @@
-// Lectures: demo mode, the lecturer's screen, the second window, a room, and the lecture editor.
+// Lectures: demo mode, the lecturer's screen, the second window, and the lecture editor.
 #include <memory>
 #include <utility>
 
@@ -7,14 +7,13 @@
 #include "app/front_ends/window/features/lectures/acting.h"
 #include "app/front_ends/window/features/lectures/actions.h"
 #include "app/front_ends/window/features/lectures/audience.h"
-#include "app/front_ends/window/features/lectures/classroom.h"
-#include "app/front_ends/window/features/lectures/dialogs.h"
 #include "app/front_ends/window/features/lectures/editor/screen.h"
 #include "app/front_ends/window/features/lectures/hall_actions.h"
 #include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/features/lectures/panels/class_view.h"
 #include "app/front_ends/window/features/lectures/panels/detours.h"
+#include "app/front_ends/window/features/lectures/phones.h"
 #include "app/front_ends/window/features/lessons/actions.h"
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/sharing/actions.h"
@@ -79,25 +78,25 @@ class LecturesFeature final : public Feature {
         demo_(state_.own<DemoState>()),
         setting_up_(app.part<SettingUp>()),
         lecture_(state_, app.playback(), app.files(), app.part<Guide>(), app.look()),
-        classroom_(app.session(), state_, app.playback(), app.part<Guide>(), lecture_),
-        audience_(state_, app.playback(), app.look(), app.part<Guide>(), lecture_, classroom_),
+        phones_(make_phones(app, lecture_)),
+        audience_(state_, app.playback(), app.look(), app.part<Guide>(), lecture_, *phones_),
         editor_({state_, app.files(), app.playback(), app.part<Storytelling>(), lecture_,
                  app.part<Exporting>()}) {
-    app.offer(lecture_, classroom_, audience_, editor_);
+    app.offer(lecture_, *phones_, audience_, editor_);
     app.commands().watch([this] { lecture_.before_action(); });
     app.commands().take_names_from([this] {
       const presenting::Lecture* lecture = lecture_.now();
       return lecture != nullptr && setting_up_.proof_title() == nullptr ? lecture->names()
                                                                         : setting_up_.class_names();
     });
-    setting_up_.new_problem.listen([this] { classroom_.turn_to_class(); });
+    setting_up_.new_problem.listen([this] { phones_->turn_to_class(); });
   }
 
   void work(Phase phase, double seconds) override {
     if (phase == Phase::kNewLanguage) lecture_.speak();
     if (phase == Phase::kBeforeTime) pass_time(seconds);
     if (phase == Phase::kAfterTime) {
-      classroom_.play(seconds);
+      phones_->play(seconds);
       editor_.follow();
       state_.presenter.remote = listens_to_remote(app_);
     }
@@ -107,8 +106,8 @@ class LecturesFeature final : public Feature {
 
   bool moving() override {
     const bool console_fades = demo_.console > 0 && !is_used(state_.console);
-    return acted_ || console_fades || classroom_.busy() || lecture_.moving() ||
-           audience_.moving() || audience_.acting().moving() || editor_.busy();
+    return acted_ || console_fades || phones_->busy() || lecture_.moving() || audience_.moving() ||
+           audience_.acting().moving() || editor_.busy();
   }
 
   void wish(const explain::ChecksView& /*checks*/, LayoutWishes& wishes) override {
@@ -150,7 +149,7 @@ class LecturesFeature final : public Feature {
     if (depth == Depth::kWork && std::exchange(state_.own<HallState>().detours.open, false))
       return true;
     if (depth == Depth::kWork)
-      return classroom_.cancel_home() || (!state_.console.active && audience_.acting().escape());
+      return phones_->cancel_home() || (!state_.console.active && audience_.acting().escape());
     const bool has_selection =
         !state_.shown.sets_up() && state_.selected.kind != scene::Target::Kind::kNone;
     if (depth != Depth::kView || !state_.shown.has(Show::kDemo) || has_selection) return false;
@@ -205,11 +204,6 @@ class LecturesFeature final : public Feature {
     return lecture_.open(opening.path);
   }
 
-  bool write(Writing what, const std::string& path) override {
-    if (what == Writing::kTallies) finish_saving(app_, path, classroom_.save_tallies(path));
-    return what == Writing::kTallies;
-  }
-
   Work* shown_work() override { return editor_.is_shown() ? &editor_.file() : nullptr; }
 
  private:
@@ -246,10 +240,7 @@ class LecturesFeature final : public Feature {
 
   // Only the class picture can show a script, drawn logs, or what a room adds.
   bool shows_demo_parts() const {
-    const host::Host* host = classroom_.host();
-    if (audience_.sees_lecture() || state_.shown.sets_up() ||
-        (host != nullptr && host->screen() != host::Screen::kLecture))
-      return false;
+    if (audience_.sees_lecture() || state_.shown.sets_up() || phones_->covers()) return false;
     return demo_.parts || state_.stage_view == StageView::kSequence;
   }
 
@@ -271,19 +262,14 @@ class LecturesFeature final : public Feature {
   DemoState& demo_;
   SettingUp& setting_up_;
   Lecture lecture_;
-  Classroom classroom_;
+  std::unique_ptr<Phones> phones_;
   Audience audience_;
   LectureEditor editor_;
   bool acted_ = false;  // the last frame has carried out an action after drawing
 };
 
-constexpr DialogInfo kLecturesDialogs[] = {
-    {Dialog::kRoom, tr_later("A room for phones"), DialogWidth::kUsual, draw_room},
-};
-
 }  // namespace
 
-extern const FeatureInfo kLecturesFeature{lectures_actions, kLecturesDialogs,
-                                          make_feature<LecturesFeature>};
+extern const FeatureInfo kLecturesFeature{lectures_actions, {}, make_feature<LecturesFeature>};
 
 }  // namespace ui

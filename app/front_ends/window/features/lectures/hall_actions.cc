@@ -6,10 +6,10 @@
 #include "app/front_ends/window/common/common.h"
 #include "app/front_ends/window/features/lectures/actions.h"
 #include "app/front_ends/window/features/lectures/audience.h"
-#include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
 #include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
+#include "app/front_ends/window/features/lectures/phones.h"
 #include "app/front_ends/window/widgets/keys.h"
 #include "app/front_ends/window/widgets/text_field.h"
 
@@ -117,7 +117,7 @@ bool shows_untouched_run(Common& app) {
 void offer_lectures(Common& app) { app.part<LectureEditor>().lectures_wanted.send(); }
 
 Status start_in_room(Common& app, const std::string& where) {
-  RAFT_TRY(app.part<Classroom>().open(where));
+  RAFT_TRY(app.part<Phones>().open(where));
   if (shows_untouched_run(app)) offer_lectures(app);
   return ok();
 }

@@ -42,12 +42,12 @@ Lecture::Lecture(UiState& state, Playback& playback, Files& files, Guide& guide,
     : state_(state), playback_(playback), files_(files), guide_(guide), look_(look) {}
 
 session::Session* Lecture::session() { return playback_.run().session(); }
-explain::TraceRun* Lecture::trace() { return playback_.run().trace(); }
+explain::Trace* Lecture::trace() { return playback_.run().trace(); }
 std::uint64_t Lecture::runs() { return playback_.runs(); }
 
 Status Lecture::take(presenting::SceneRun run) {
   if (plan_) RAFT_TRY(keep_run(playlist()->file));
-  if (run.trace) return files_.show_trace(*std::move(run.trace), run.file, session::AtEnd{});
+  if (run.trace) return files_.show_trace(std::move(run.trace), run.file, session::AtEnd{});
   files_.begin(*std::move(run.session));
   state_.file.clear();
   return ok();

@@ -80,7 +80,7 @@ class Lecture final : private presenting::Venue {
 
  private:
   session::Session* session() override;
-  explain::TraceRun* trace() override;
+  explain::Trace* trace() override;
   std::uint64_t runs() override;
   Status take(presenting::SceneRun run) override;
 

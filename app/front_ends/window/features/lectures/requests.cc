@@ -1,11 +1,11 @@
 #include "app/front_ends/window/features/lectures/requests.h"
 
 #include "app/front_ends/window/common/common.h"
-#include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
 #include "app/front_ends/window/features/lectures/hall_actions.h"
 #include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
+#include "app/front_ends/window/features/lectures/phones.h"
 
 namespace ui {
 
@@ -17,24 +17,16 @@ void open_dropped_files(Common& app, std::vector<std::string> paths) {
 }
 
 void carry_out(const GoToScene& ask, Common& app) {
-  app.part<Classroom>().put_away();
+  app.part<Phones>().put_away();
   show_error(app.state(), app.part<Lecture>().go_to(ask.scene, ask.press));
 }
 
 void carry_out(const TakeDetour& ask, Common& app) {
   app.state().own<HallState>().detours = {};
   app.clear_focus();
-  app.part<Classroom>().put_away();
+  app.part<Phones>().put_away();
   app.part<Lecture>().take_detour(ask.lesson, ask.step);
 }
-
-void carry_out(const OpenRoom& ask, Common& app) {
-  report_in_dialog(app, app.part<Classroom>().open(ask.where));
-  DialogState& dialog = app.state().dialog;
-  dialog.fresh = dialog.open == Dialog::kRoom;
-}
-
-void carry_out(const GiveHome& ask, Common& app) { app.part<Classroom>().give_home(ask.minutes); }
 
 void carry_out(const BackToLectures& /*ask*/, Common& app) { offer_lectures(app); }
 

@@ -1,4 +1,4 @@
-// What the panels of lectures, demo mode and rooms can ask for.
+// What the panels of lectures and demo mode can ask for.
 #pragma once
 
 #include <cstdint>
@@ -23,18 +23,10 @@ struct TakeDetour {
   std::string lesson;  // its path
   std::size_t step = 0;
 };
-struct OpenRoom {
-  std::string where;
-};
-struct GiveHome {
-  std::uint64_t minutes = 0;
-};
 
 void carry_out(const EditLecture& ask, Common& app);
 void carry_out(const BackToLectures& ask, Common& app);
 void carry_out(const GoToScene& ask, Common& app);
 void carry_out(const TakeDetour& ask, Common& app);
-void carry_out(const OpenRoom& ask, Common& app);
-void carry_out(const GiveHome& ask, Common& app);
 
 }  // namespace ui

@@ -30,15 +30,15 @@ void make_short_film(Common& app) {
 // Each row has two lines: first the key and the texts, then the effect and `why_off`.
 // clang-format off
 constexpr auto kSharingActions = std::to_array<ActionInfo>({
-    {action::kExport, Menu::kFile, 120, "Share…", "Ctrl+E", 'E', true, "Write a lesson, a web page, slides, a film, a picture or data", "Raftarium writes a file. It uploads nothing.",
+    {action::kExport, Menu::kFile, 120, tr_later("Share…"), "Ctrl+E", 'E', true, tr_later("Write a lesson, a web page, slides, a film, a picture or data"), tr_later("Raftarium writes a file. It uploads nothing."),
      OnWindow{.act = [](Common& app) { ask_what_to_export(app, ""); }, .needs = Needs::kSaving, .use = Use::kSharing, .needs_run = true}},
-    {action::kShortFilm, Menu::kFile, 130, "Film of the last moments", "F6", key::kF6, false, "Write a short GIF of what has just happened", "Ten seconds at most, small enough for a chat.",
+    {action::kShortFilm, Menu::kFile, 130, tr_later("Film of the last moments"), "F6", key::kF6, false, tr_later("Write a short GIF of what has just happened"), tr_later("Ten seconds at most, small enough for a chat."),
      OnWindow{.act = make_short_film, .why_off = why_not_in_browser, .needs = Needs::kSaving, .use = Use::kRun, .needs_run = true}},
-    {action::kCopySlide, Menu::kNone, 140, "Copy this slide", "", 0, false, "Put the step's slide on the clipboard, as a picture", "",
+    {action::kCopySlide, Menu::kNone, 140, tr_later("Copy this slide"), "", 0, false, tr_later("Put the step's slide on the clipboard, as a picture"), "",
      OnWindow{.act = [](Common& app) { app.part<Exporting>().copy_slide(); }, .why_off = [](Common& app) { return app.part<Exporting>().why_no_slide(); }, .use = Use::kSharing, .within = Show::kStory}},
-    {action::kCopyLink, Menu::kFile, 150, "Copy web address", "", 0, false, "Copy an address that shows this run at this moment", "Nothing is sent to anybody. For a browser, the web address must name a site. If it names none, enter one in Settings.",
+    {action::kCopyLink, Menu::kFile, 150, tr_later("Copy web address"), "", 0, false, tr_later("Copy an address that shows this run at this moment"), tr_later("Nothing is sent to anybody. For a browser, the web address must name a site. If it names none, enter one in Settings."),
      OnWindow{.act = copy_link, .needs = Needs::kSaving, .use = Use::kRun, .needs_run = true}},
-    {action::kCopyLinkSaying, Menu::kFile, 160, "Copy web address with a sentence…", "", 0, false, "Copy a web address that also says what to look at", "",
+    {action::kCopyLinkSaying, Menu::kFile, 160, tr_later("Copy web address with a sentence…"), "", 0, false, tr_later("Copy a web address that also says what to look at"), "",
      OnWindow{.act = ask_for_link_sentence, .needs = Needs::kSaving, .use = Use::kRun, .needs_run = true}},
 });
 // clang-format on

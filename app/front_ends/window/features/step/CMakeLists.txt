@@ -1,7 +1,6 @@
 target_sources(ui PRIVATE
   actions.cc
-  debug_dialog.cc
-  debugging.cc
+  source_dialog.cc
   feature.cc
   following.cc
   requests.cc

@@ -2,9 +2,7 @@
 
 #include <array>
 
-#include "app/explaining/step/lab_way.h"
 #include "app/front_ends/window/common/common.h"
-#include "app/front_ends/window/features/step/debugging.h"
 #include "app/front_ends/window/features/step/editor/script_pane.h"
 #include "app/front_ends/window/features/step/requests.h"
 #include "app/front_ends/window/features/step/scenario/scenario_file.h"
@@ -64,25 +62,6 @@ void save_as_scenario(Common& app) {
   app.part<ScenarioFile>().choose_shown_branch();
 }
 
-void debug_shown_event(Common& app) {
-  if (const explain::TraceRun* trace = app.playback().run().trace())
-    return debug_event(*trace, app.state());
-  show_error(app.state(),
-             debug_event(app.session(), app.part<Stepping>().shown_part()->node, app.state()));
-}
-
-std::string why_nothing_to_debug(Common& app) {
-  if (const explain::TraceRun* trace = app.playback().run().trace()) {
-    if (!step::names_its_seed(*trace))
-      return tr("Only a trace from raftarium lab test names a seed that a debugger can play");
-    return step::way_to_lab_debugger(*trace) ? "" : tr("Your code does not run in this event.");
-  }
-  if (app.playback().run().session() == nullptr || session::program_of(app.session()) == nullptr)
-    return tr("Only a run of your own core has calls that a debugger can play");
-  return app.part<Stepping>().shown_part() == nullptr ? tr("No node takes part in this event.")
-                                                      : "";
-}
-
 std::string why_no_node_to_follow(Common& app) {
   return app.part<Stepping>().node() == raft::kNoNode
              ? tr("Choose a node first: click it, or press 1 to 9")
@@ -106,39 +85,37 @@ void follow_or_stop(Common& app) {
 // Each row has two lines: first the key and the texts, then the effect and `why_off`.
 // clang-format off
 constexpr auto kStepActions = std::to_array<ActionInfo>({
-    {action::kNewScenario, Menu::kFile, 20, "New scenario", "", 0, false, "Type a scenario, and see the result of each line", "",
+    {action::kNewScenario, Menu::kFile, 20, tr_later("New scenario"), "", 0, false, tr_later("Type a scenario, and see the result of each line"), "",
      OnWindow{.act = begin_new_scenario, .why_off = why_no_new_scenario}},
-    {action::kSaveScenario, Menu::kNone, 90, "Save as scenario…", "", 0, false, "Save this branch as a text that you can edit", "",
+    {action::kSaveScenario, Menu::kNone, 90, tr_later("Save as scenario…"), "", 0, false, tr_later("Save this branch as a text that you can edit"), "",
      OnWindow{.act = save_as_scenario, .needs = Needs::kSaving, .use = Use::kRun}},
-    {action::kFind, Menu::kNone, 92, "Find text…", "Ctrl+F", 'F', true, "In Step: find words in the scenario", "",
+    {action::kFind, Menu::kNone, 92, tr_later("Find text…"), "Ctrl+F", 'F', true, tr_later("In Step: find words in the scenario"), "",
      OnWindow{.act = open_find_bar<false>, .within = Show::kStep}, false, KeyScope::kStepping},
-    {action::kReplace, Menu::kNone, 94, "Replace text…", "Ctrl+H", 'H', true, "In Step: replace words in the scenario", "",
+    {action::kReplace, Menu::kNone, 94, tr_later("Replace text…"), "Ctrl+H", 'H', true, tr_later("In Step: replace words in the scenario"), "",
      OnWindow{.act = open_find_bar<true>, .why_off = [](Common& app) { return app.part<Scripting>().why_read_only(); }, .within = Show::kStep}, false, KeyScope::kStepping},
-    {action::kStops, Menu::kSession, 200, "Stop when…", "U", 'U', false, "Choose the events at which stepping and playing stop", "From a list, or as predicates of the scenario language.",
+    {action::kStops, Menu::kSession, 200, tr_later("Stop when…"), "U", 'U', false, tr_later("Choose the events at which stepping and playing stop"), tr_later("From a list, or as predicates of the scenario language."),
      OnWindow{.act = ask_when_to_stop, .use = Use::kRun}},
-    {action::kStepAhead, Menu::kNone, 202, "Step forward", "Right", key::kRight, false, "In Step: to the next decision, or the next step of what you follow", "With Shift, it moves by one event.",
+    {action::kStepAhead, Menu::kNone, 202, tr_later("Step forward"), "Right", key::kRight, false, tr_later("In Step: to the next decision, or the next step of what you follow"), tr_later("With Shift, it moves by one event."),
      OnWindow{.act = step_by_key<true>, .use = Use::kRun, .within = Show::kStep, .needs_run = true}, false, KeyScope::kStepping},
-    {action::kStepBack, Menu::kNone, 204, "Step back", "Left", key::kLeft, false, "In Step: to the previous decision, or the previous step of what you follow", "With Shift, it moves by one event.",
+    {action::kStepBack, Menu::kNone, 204, tr_later("Step back"), "Left", key::kLeft, false, tr_later("In Step: to the previous decision, or the previous step of what you follow"), tr_later("With Shift, it moves by one event."),
      OnWindow{.act = step_by_key<false>, .use = Use::kRun, .within = Show::kStep}, false, KeyScope::kStepping},
-    {action::kFollow, Menu::kNone, 206, "Follow, or stop following", "", 0, false, "In Step: follow the entry, request, election or snapshot of this event", "",
+    {action::kFollow, Menu::kNone, 206, tr_later("Follow, or stop following"), "", 0, false, tr_later("In Step: follow the entry, request, election or snapshot of this event"), "",
      OnWindow{.act = follow_or_stop, .use = Use::kRun, .within = Show::kStep}},
-    {action::kNextStop, Menu::kNone, 210, "Next stop", "F5", key::kF5, false, "In Step: run to the next stop, or to the line that fails", "With the built-in core, it looks up to 500 ticks past the end.",
+    {action::kNextStop, Menu::kNone, 210, tr_later("Next stop"), "F5", key::kF5, false, tr_later("In Step: run to the next stop, or to the line that fails"), tr_later("With the built-in core, it looks up to 500 ticks past the end."),
      OnWindow{.act = [](Common& app) { app.part<Stepping>().go_to_stop(!ImGui::GetIO().KeyShift); }, .use = Use::kRun, .within = Show::kStep, .needs_run = true}, false, KeyScope::kStepping},
-    {action::kPreviousStop, Menu::kNone, 220, "Previous stop", "", 0, false, "In Step: go to the last event that a stop has hit", "",
+    {action::kPreviousStop, Menu::kNone, 220, tr_later("Previous stop"), "", 0, false, tr_later("In Step: go to the last event that a stop has hit"), "",
      OnWindow{.act = [](Common& app) { app.part<Stepping>().go_to_stop(false); }, .use = Use::kRun, .within = Show::kStep}},
-    {action::kToggleStop, Menu::kNone, 225, "Set or remove a stop", "F9", key::kF9, false, "In Step: stop before the line with the caret", "",
+    {action::kToggleStop, Menu::kNone, 225, tr_later("Set or remove a stop"), "F9", key::kF9, false, tr_later("In Step: stop before the line with the caret"), "",
      OnWindow{.act = toggle_stop, .use = Use::kRun, .within = Show::kStep}, false, KeyScope::kStepping},
-    {action::kNextLine, Menu::kNone, 230, "Next line", "F10", key::kF10, false, "In Step: run one line of the scenario", "With Shift, it goes back by one line.",
+    {action::kNextLine, Menu::kNone, 230, tr_later("Next line"), "F10", key::kF10, false, tr_later("In Step: run one line of the scenario"), tr_later("With Shift, it goes back by one line."),
      OnWindow{.act = [](Common& app) { app.part<Stepping>().go_by_line(!ImGui::GetIO().KeyShift); }, .use = Use::kRun, .within = Show::kStep, .needs_run = true}, false, KeyScope::kStepping},
-    {action::kPreviousLine, Menu::kNone, 240, "Previous line", "", 0, false, "In Step: go back by one line of the scenario", "",
+    {action::kPreviousLine, Menu::kNone, 240, tr_later("Previous line"), "", 0, false, tr_later("In Step: go back by one line of the scenario"), "",
      OnWindow{.act = [](Common& app) { app.part<Stepping>().go_by_line(false); }, .use = Use::kRun, .within = Show::kStep}},
-    {action::kNextAtNode, Menu::kNone, 250, "Next decision at this node", "", 0, false, "In Step: go to the next decision at the chosen node", "If none is chosen, it is the node of this step.",
+    {action::kNextAtNode, Menu::kNone, 250, tr_later("Next decision at this node"), "", 0, false, tr_later("In Step: go to the next decision at the chosen node"), tr_later("If none is chosen, it is the node of this step."),
      OnWindow{.act = [](Common& app) { app.part<Stepping>().go_to_next_event_at_node(); }, .why_off = why_no_node_to_follow, .use = Use::kRun, .within = Show::kStep, .needs_run = true}},
-    {action::kDebugEvent, Menu::kNone, 260, "Debug this event…", "", 0, false, "In Step: take this event of your own core or lab to a debugger", "Gives you the command, and starts nothing. For your own core, it writes the node's calls into a file.",
-     OnWindow{.act = debug_shown_event, .why_off = why_nothing_to_debug, .use = Use::kRun, .within = Show::kStep}},
-    {action::kRunScenario, Menu::kNone, 410, "Run the scenario", "Ctrl+Enter", key::kEnter, true, "Run the edited text now", "After a run of more than two seconds, edits wait for this.",
+    {action::kRunScenario, Menu::kNone, 410, tr_later("Run the scenario"), "Ctrl+Enter", key::kEnter, true, tr_later("Run the edited text now"), tr_later("After a run of more than two seconds, edits wait for this."),
      OnWindow{.act = [](Common& app) { app.part<Scripting>().carry_out({InScript::What::kRun}); }, .needs = Needs::kActing, .use = Use::kRun, .within = Show::kStep}},
-    {action::kStepMode, Menu::kMode, 890, "Step", "Ctrl+2", key::k1 + 1, true, "See how a node handles each event", "",
+    {action::kStepMode, Menu::kMode, 890, tr_later("Step"), "Ctrl+2", key::k1 + 1, true, tr_later("See how a node handles each event"), "",
      OnWindow{.act = begin_stepping, .on = [](const UiState& state) { return state.shown.has(Show::kStep); }, .opens = Show::kStep}},
 });
 // clang-format on

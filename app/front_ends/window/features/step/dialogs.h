@@ -8,6 +8,5 @@ namespace ui {
 
 void draw_stops(PanelContext& c, DialogBox& box);
 void draw_source_folder(PanelContext& c, DialogBox& box);
-void draw_debug_dialog(PanelContext& c, DialogBox& box);
 
 }  // namespace ui

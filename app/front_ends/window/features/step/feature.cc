@@ -70,7 +70,7 @@ class StepFeature final : public Feature, public StepInWatch {
     }
     if (phase == Phase::kBeforeDrawing) {
       scripting_.look();
-      stepping_.note_failed_check(app_.part<CoreInStep>().failure_here() != nullptr);
+      stepping_.note_failed_check(app_.part<CoreInStep>().fails_here());
       stepping_.follow();
     }
     if (phase == Phase::kAfterRequests) file_.follow(0);
@@ -232,7 +232,6 @@ class StepFeature final : public Feature, public StepInWatch {
 constexpr DialogInfo kStepDialogs[] = {
     {Dialog::kStops, tr_later("Stop when…"), DialogWidth::kWide, draw_stops},
     {Dialog::kSourceFolder, tr_later("Your source"), DialogWidth::kUsual, draw_source_folder},
-    {Dialog::kDebug, tr_later("Debug this event"), DialogWidth::kCode, draw_debug_dialog},
 };
 
 }  // namespace

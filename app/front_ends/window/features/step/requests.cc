@@ -1,13 +1,28 @@
 #include "app/front_ends/window/features/step/requests.h"
 
+#include <filesystem>
 #include "app/front_ends/window/common/common.h"
-#include "app/front_ends/window/features/step/debugging.h"
 #include "app/front_ends/window/features/step/editor/script_pane.h"
 #include "app/front_ends/window/features/step/scenario/scenario_file.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/features/step/step_state.h"
 #include "app/front_ends/window/features/step/stepping.h"
+#include "app/support/os/paths.h"
 
 namespace ui {
+namespace {
+
+Status choose_source(const std::string& folder, UiState& state) {
+  std::error_code ignored;
+  if (!std::filesystem::is_directory(folder, ignored))
+    return Error{
+        Code::kNotFound,
+        words::tr("There is no folder “{1}”. Give the one that holds your source.", folder)};
+  state.own<StepState>().folder = os::normal(os::absolute(folder));
+  return ok();
+}
+
+}  // namespace
 
 void carry_out(const AnswerChangedFile& ask, Common& app) {
   app.part<ScenarioFile>().answer(ask.load);

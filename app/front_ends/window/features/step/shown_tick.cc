@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "app/explaining/explain/trace.h"
 #include "app/front_ends/window/state/run.h"
 #include "app/support/words/tr.h"
 
@@ -22,7 +23,7 @@ void ShownTick::follow(Run& run, std::optional<std::uint64_t> opened_event,
   options.most_events = kMostEvents;
   options.stepped_from = std::exchange(stepped_from_, {});
   Result<step::TickAccount> tick = session != nullptr ? step::latest_tick(*session, rerun_, options)
-                                                      : step::latest_tick(*run.trace(), options);
+                                                      : run.trace()->latest_tick(options);
   if (tick) {
     account_ = *std::move(tick);
   } else if (tick.error().code == Code::kNotFound) {

@@ -33,15 +33,9 @@ enum class StepTab : std::uint8_t {
 
 struct StepState {
   step::Stops stops{};
-  bool chose_stops = false;        // until then, each run begins with the stops that suit it
-  std::string folder;              // the user lets Step read the source below it; empty: none
-  std::set<std::string> unfolded;  // the folds of the source that are open in this event
-  struct Debugging {
-    std::string written{}, debugger{}, command{}, vs_code{}, hint{};
-    bool from_recording = false;  // the user has not typed the core's command
-    std::string copied{};         // the name of the button that was pressed last
-  };
-  Debugging debugging;
+  bool chose_stops = false;  // until then, each run begins with the stops that suit it
+  std::string folder;        // the user lets Step read the source below it; empty: none
+  std::set<std::string> unfolded;
   StepTab tab = StepTab::kEvent;
   bool pane_open = true;      // Watch's right pane opens and closes on its own
   bool stops_open = false;    // the fold Stops in the left pane

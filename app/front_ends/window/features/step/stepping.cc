@@ -5,8 +5,8 @@
 #include <string_view>
 #include <utility>
 
+#include "app/explaining/explain/trace.h"
 #include "app/explaining/step/findings.h"
-#include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/front_ends/window/features/step/shown_tick.h"
 #include "app/front_ends/window/features/step/step_state.h"
@@ -159,7 +159,7 @@ void Stepping::follow_rows_before() {
   const auto keep = [this](const sim::ClusterView& view) {
     rows_before_ = std::make_shared<const presenting::EarlierRows>(view);
   };
-  if (explain::TraceRun* const trace = run.trace()) {
+  if (explain::Trace* const trace = run.trace()) {
     const sim::Position here{trace->now(), event};
     trace->seek(static_cast<std::size_t>(since));
     keep(trace->view());
@@ -258,7 +258,7 @@ void Stepping::follow_source() {
   if (check_fails_here_ && now.blame == step::Blame::kNone) now.blame = step::Blame::kDecision;
   if (source_basis_ == now && !own_lines_->pending) return;
   step.unfolded.clear();
-  own_lines_ = is_traced() ? finder_.latest(*playback_.run().trace(), now.folder, kRows)
+  own_lines_ = is_traced() ? playback_.run().trace()->latest_source(now.folder, kRows)
                            : finder_.latest(session_, now.node, now.folder, kRows, now.blame);
   trace_names_lines_ = trace_names_lines_ || own_lines_->lack != step::NoLines::kNone;
   source_basis_ = std::move(now);
@@ -285,7 +285,7 @@ void Stepping::follow_account() {
   if (account_basis_ == basis()) return;
   account_basis_ = basis();
   Result<step::Account> account =
-      is_traced() ? step::latest_line(*run.trace()) : accountant_.latest(session_);
+      is_traced() ? run.trace()->latest_account() : accountant_.latest(session_);
   account_.reset();
   if (account) {
     account_ = *std::move(account);

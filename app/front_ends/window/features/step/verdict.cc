@@ -91,8 +91,7 @@ bool is_scenario_empty(const PanelContext& c) {
 }
 
 ShownVerdict shown_verdict(const PanelContext& c) {
-  if (c.part<CoreInStep>().opened_check() != nullptr)
-    return c.part<CoreInStep>().verdict_of_check(c);
+  if (c.part<CoreInStep>().opened_check()) return c.part<CoreInStep>().verdict_of_check(c);
   const Scripting& scripting = c.part<Scripting>();
   const script::Outcome* outcome = scripting.outcome();
   const bool has_verdict = outcome != nullptr && outcome->run.verdict &&

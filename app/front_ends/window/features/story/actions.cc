@@ -22,9 +22,9 @@ void open_story(Common& app) {
 // Each row has two lines: first the key and the texts, then the effect and `why_off`.
 // clang-format off
 constexpr auto kStoryActions = std::to_array<ActionInfo>({
-    {action::kStoryMode, Menu::kMode, 910, "Story", "Ctrl+4", key::k1 + 3, true, "Turn this run into a lesson, or edit the open lesson", "",
+    {action::kStoryMode, Menu::kMode, 910, tr_later("Story"), "Ctrl+4", key::k1 + 3, true, tr_later("Turn this run into a lesson, or edit the open lesson"), "",
      OnWindow{.act = open_story, .on = [](const UiState& state) { return state.shown.has(Show::kStory); }, .opens = Show::kStory, .needs_run = true}},
-    {action::kMakeLesson, Menu::kLesson, 1450, "Open this run in Story", "", 0, false, "Turn this run into a lesson, or edit the open lesson", "",
+    {action::kMakeLesson, Menu::kLesson, 1450, tr_later("Open this run in Story"), "", 0, false, tr_later("Turn this run into a lesson, or edit the open lesson"), "",
      OnWindow{.act = open_story, .opens = Show::kStory}},
 });
 // clang-format on

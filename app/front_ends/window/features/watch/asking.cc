@@ -5,7 +5,7 @@
 #include <chrono>
 #include <utility>
 
-#include "app/addons/own_raft/trace_run/trace_run.h"
+#include "app/explaining/explain/trace.h"
 #include "app/explaining/why/needs.h"
 #include "app/explaining/why/way_on.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
@@ -29,9 +29,8 @@ const std::string& branch_name(const session::Session& session) {
 Result<why::Answer> answer_in(Run& run, const why::Question& question,
                               const std::optional<raft::MistakeSet>& acting) {
   const words::ServerNumbers numbers(run.first_server());
-  const explain::TraceRun* trace = run.trace();
-  return trace != nullptr ? why::answer(*trace, question)
-                          : why::answer(*run.session(), question, acting);
+  const explain::Trace* trace = run.trace();
+  return trace != nullptr ? trace->answer(question) : why::answer(*run.session(), question, acting);
 }
 
 }  // namespace

@@ -24,9 +24,9 @@ void begin_tour(Common& app) {
 // Each row has two lines: first the key and the texts, then the effect and `why_off`.
 // clang-format off
 constexpr auto kWelcomeActions = std::to_array<ActionInfo>({
-    {action::kWelcome, Menu::kHelp, 1770, "Welcome", "F1", key::kF1, false, "Choose again: learn, teach a class or play", "",
+    {action::kWelcome, Menu::kHelp, 1770, tr_later("Welcome"), "F1", key::kF1, false, tr_later("Choose again: learn, teach a class or play"), "",
      OnWindow{.act = toggle_welcome, .keeps_welcome = true}},
-    {action::kTour, Menu::kHelp, 1780, "Tour of the window", "", 0, false, "What is where, in seven steps", "",
+    {action::kTour, Menu::kHelp, 1780, tr_later("Tour of the window"), "", 0, false, tr_later("What is where, in seven steps"), "",
      OnWindow{.act = begin_tour, .use = Use::kRun}},
 });
 // clang-format on

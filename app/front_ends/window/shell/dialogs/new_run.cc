@@ -2,10 +2,9 @@
 #include <charconv>
 
 #include "app/front_ends/window/common/dialog_box.h"
-#include "app/front_ends/window/features/own_core/core_state.h"
-#include "app/front_ends/window/features/own_core/own_cores.h"
 #include "app/front_ends/window/shell/dialogs.h"
 #include "app/front_ends/window/shell/requests.h"
+#include "app/front_ends/window/state/program.h"
 
 namespace ui {
 namespace {
@@ -42,9 +41,9 @@ void draw_new_run(PanelContext& c, DialogBox& box) {
   const bool offers_program = c.view.config.program != nullptr && !lacks_program(c.run.session());
   if (offers_program) {
     box.line({piece::either("core.which", tr_later("Your program"), tr_later("The built-in core"),
-                            c.state.own<CoreState>().go_on)});
+                            dialog.keeps_core)});
   }
-  if (!offers_program || !c.state.own<CoreState>().go_on) {
+  if (!offers_program || !dialog.keeps_core) {
     box.line({piece::either("dialog.dialect", tr_later("Raft as in etcd"),
                             tr_later("Raft as in figure 2"), dialog.is_etcd)});
     box.paragraph(

@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "app/addons/room/room/wire.h"
 #include "app/front_ends/window/common/dialog_box.h"
 #include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lessons/learning.h"
@@ -10,6 +9,7 @@
 #include "app/front_ends/window/shell/actions.h"
 #include "app/front_ends/window/shell/dialogs.h"
 #include "app/front_ends/window/state/settings.h"
+#include "app/support/characters/page_address.h"
 
 namespace ui {
 namespace {
@@ -91,7 +91,7 @@ void draw_settings(PanelContext& c, DialogBox& box) {
   box.field(
       tr("The page that copied web addresses lead to"),
       {piece::input("settings.page", state.page_address, {.hint = "https://example.org/raft/"})});
-  if (!state.page_address.empty() && !room::is_page_address(state.page_address)) {
+  if (!state.page_address.empty() && !characters::is_page_address(state.page_address)) {
     box.text(tr("For other people's browsers, the address must begin with https:// or http://, and "
                 "have no blanks, quotes, angle brackets or backslashes."),
              colored(box.type().body, box.theme().warn));

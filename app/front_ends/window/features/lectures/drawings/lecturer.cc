@@ -7,11 +7,11 @@
 
 #include "app/front_ends/window/features/lectures/actions.h"
 #include "app/front_ends/window/features/lectures/audience.h"
-#include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/drawings/lecturer_parts.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/features/lectures/panels/class_view.h"
 #include "app/front_ends/window/features/lectures/panels/hall.h"
+#include "app/front_ends/window/features/lectures/phones.h"
 #include "app/front_ends/window/features/lessons/actions.h"
 #include "app/front_ends/window/features/lessons/panels/lessons.h"
 #include "app/front_ends/window/features/watch/actions.h"
@@ -139,13 +139,13 @@ void draw_next_press(PanelContext& c, const LecturerLayout& l, presenting::Lectu
     });
   }
   const presenting::Lecture::Upcoming upcoming =
-      c.part<Lecture>().upcoming(wall::covers(c.part<Classroom>().host()));
+      c.part<Lecture>().upcoming(c.part<Phones>().covers());
   const float high = l.next.h - l.sees.h;
   Pane s(c.gui, "###notes_next", {l.next.x, l.next.y + l.sees.h, high / kSlideShape, high},
          c.gui.theme->panel);
   if (upcoming.sight == nullptr) return;
-  const presenting::Sight sight =
-      wall::preview(*upcoming.sight, c.part<Audience>().voters(), upcoming.answers);
+  presenting::Sight sight = *upcoming.sight;
+  c.part<Phones>().add_to_preview(sight, c.part<Audience>().shown_hands(), upcoming.answers);
   c.part<Audience>().draw(Audience::Place::kNextPress, {s.list(), scene::projector_theme()},
                           {0, 0, s.w(), s.h()}, sight);
   s.flush();
@@ -184,7 +184,7 @@ void draw_lecture_notes(PanelContext& c, const scene::Box& box, presenting::Lect
                         "their order, with minutes."),
                      column.type().soft);
   } else {
-    column.paragraph(c.part<Lecture>().upcoming(wall::covers(c.part<Classroom>().host())).remark,
+    column.paragraph(c.part<Lecture>().upcoming(c.part<Phones>().covers()).remark,
                      column.type().soft);
     column.gap(Gap::kLarge);
     const presenting::SceneScript& script = lecture->script();
@@ -200,10 +200,7 @@ void draw_lecture_notes(PanelContext& c, const scene::Box& box, presenting::Lect
                         script.lesson ? script.lesson->file : "");
     }
   }
-  if (c.part<Classroom>().host() != nullptr || c.part<Classroom>().has_tallies()) {
-    column.gap(Gap::kLarge);
-    add_room_controls(c, column);
-  }
+  c.part<Phones>().add_controls(c, column);
   column.scroll_if_needed();
 }
 

@@ -7,11 +7,11 @@
 
 #include "app/front_ends/window/features/lectures/actions.h"
 #include "app/front_ends/window/features/lectures/audience.h"
-#include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/hands.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/features/lectures/panels/class_controls.h"
+#include "app/front_ends/window/features/lectures/phones.h"
 #include "app/front_ends/window/features/lectures/requests.h"
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 
@@ -22,9 +22,9 @@ constexpr float kBetweenButtons = 8;
 
 // Returns "" if the key does nothing more.
 std::string main_button_label(const PanelContext& c, presenting::Lecture* lecture) {
-  const host::Host* host = c.part<Classroom>().host();
-  if (host != nullptr && host->screen() == host::Screen::kGame) return tr("Back to the lecture");
-  if (wall::invites(host)) return tr("Put the code away");
+  const Phones::Wall wall = c.part<Phones>().wall();
+  if (wall == Phones::Wall::kGame) return tr("Back to the lecture");
+  if (wall == Phones::Wall::kCode) return tr("Put the code away");
   if (lecture != nullptr) return c.part<Lecture>().upcoming().button;
   return c.part<Audience>().board().question.open ? tr("Show the answer") : tr("Next moment");
 }
@@ -69,21 +69,18 @@ void add_votes(PanelContext& c, Column& column, const lesson::Predict& asked) {
   Hands hands = count_hands(hall.hands, asked.choices.size());
   const std::string refusal = hands.refusal;
   std::string turnout = hands.all > 0 ? tr("{1} hands", hands.all) : tr("The class's answers");
-  const host::Host* host = c.part<Classroom>().host();
-  const host::Poll* poll = host == nullptr || hands.all > 0 ? nullptr : host->polls().shown();
-  const bool again = poll != nullptr && poll->question.second;
-  if (poll != nullptr) {
-    hands = {again ? poll->second : poll->first, poll->votes_now()};
-    const std::uint64_t phones = host->report() == nullptr ? 0 : host->report()->phones;
-    turnout = tr("{1} of {2} have voted", hands.all, std::max(hands.all, phones));
+  const auto poll = hands.all > 0 ? std::nullopt : c.part<Phones>().votes();
+  const bool again = poll && !poll->earlier.empty();
+  if (poll) {
+    hands = {poll->now, poll->voters};
+    turnout = tr("{1} of {2} have voted", hands.all, std::max(hands.all, poll->phones));
   }
   const Type& type = column.type();
   const ButtonOptions show{.label = tr(hall.bars ? "Hide" : "Show"),
                            .kind = hall.bars ? ButtonKind::kChosen : ButtonKind::kPlain,
                            .enabled = hall.bars || refusal.empty(),
                            .tip = {tr("The class sees the bars")}};
-  const bool secret =
-      !hall.bars && (poll == nullptr || !c.part<Audience>().board().question.decided);
+  const bool secret = !hall.bars && (!poll || !c.part<Audience>().board().question.decided);
   column.line(
       {piece::text(turnout, type.heading),
        secret && !c.layout.small ? piece::text(tr("Only you see this"), type.soft) : piece::none(),
@@ -100,7 +97,7 @@ void add_votes(PanelContext& c, Column& column, const lesson::Predict& asked) {
          piece::text(lesson::plain(choice.text), choice.right ? type.heading : type.soft),
          choice.right ? piece::icon(scene::Icon::kCheck, column.theme().ink) : piece::none()});
     cell.line({piece::progress(hands.share(i)),
-               piece::label((again ? std::to_string(poll->first[i]) + " → " : "") +
+               piece::label((again ? std::to_string(poll->earlier[i]) + " → " : "") +
                                 std::to_string(hands.of[i]),
                             type.code)});
   });

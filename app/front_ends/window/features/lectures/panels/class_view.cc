@@ -5,10 +5,10 @@
 #include "app/front_ends/window/features/draw_logs/requests.h"
 #include "app/front_ends/window/features/lectures/actions.h"
 #include "app/front_ends/window/features/lectures/audience.h"
-#include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/panels/class_controls.h"
 #include "app/front_ends/window/features/lectures/panels/hall.h"
+#include "app/front_ends/window/features/lectures/phones.h"
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "raft/node_name.h"
 
@@ -51,8 +51,7 @@ void draw_class_view(PanelContext& c, const scene::Box& box, const scene::Theme&
   Pane s(c.gui, "###class", box, {});
   const scene::Box all{0, 0, s.w(), s.h()};
   const scene::Pen pen{s.list(), theme};
-  if (wall::invites(c.part<Classroom>().host()))
-    return wall::draw_invitation(pen, all, *c.part<Classroom>().host());
+  if (c.part<Phones>().wall() == Phones::Wall::kCode) return c.part<Phones>().draw_code(pen, all);
   Acting& acting = c.part<Audience>().acting();
   const presenting::Sight& sight = c.part<Audience>().sight();
   const picture::Marks& marks = c.part<Audience>().draw(

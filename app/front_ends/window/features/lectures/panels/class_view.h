@@ -19,6 +19,5 @@ void draw_lecturer_screen(PanelContext& c);
 // upright window has no such part, and gives its whole width.
 scene::Box side_of_lecturer_screen(const Layout& window);
 // The buttons of an open room, for the notes and for its dialog.
-void add_room_controls(PanelContext& c, Column& column);
 
 }  // namespace ui

@@ -4,7 +4,6 @@
 #include <cstddef>
 #include <utility>
 
-#include "app/addons/own_raft/core_check/suite.h"
 #include "app/support/words/tr.h"
 
 namespace ui::result_marks {
@@ -79,40 +78,6 @@ std::uint64_t draw_seed_tiles(Column& page, const std::vector<script::Trial>& se
       clicked = seeds[i].number;
   }
   return clicked;
-}
-
-Piece check_sign(core_check::Verdict verdict, float height) {
-  return piece::picture({12, height}, [verdict](Surface& s, const scene::Box& box) {
-    const float x = box.x + box.w / 2, y = box.y + box.h / 2;
-    switch (verdict) {
-      case core_check::Verdict::kHolds:
-        scene::draw_icon(s.pen(), scene::Icon::kCheck, x, y, s.t().ink2, 0.8F);
-        break;
-      case core_check::Verdict::kFails:
-        scene::draw_icon(s.pen(), scene::Icon::kCross, x, y, s.t().danger, 0.9F);
-        break;
-      case core_check::Verdict::kNotChecked:
-        s.list().text(x - 4, y + 5, "?", {.color = s.t().warn, .weight = 600});
-        break;
-      case core_check::Verdict::kNotTried:
-        s.list().circle(x, y, 4.5F, s.pen().dotted(s.t().ink3, 1.6F, 3.5F));
-    }
-  });
-}
-
-Piece check_strip(std::vector<core_check::Verdict> verdicts) {
-  return piece::strip(12, [verdicts = std::move(verdicts)](Surface& s, const scene::Box& box) {
-    const float step = box.w / static_cast<float>(verdicts.size());
-    for (std::size_t i = 0; i < verdicts.size(); ++i) {
-      const bool fails = verdicts[i] == core_check::Verdict::kFails;
-      scene::Color color = fails ? s.t().danger : s.t().divider;
-      if (verdicts[i] == core_check::Verdict::kHolds) color = s.t().ink3;
-      if (verdicts[i] == core_check::Verdict::kNotChecked) color = s.t().warn;
-      const float inset = fails ? 0 : 3;
-      s.list().rect({box.x + step * static_cast<float>(i), box.y + inset, step, box.h - 2 * inset},
-                    0, {.fill = color});
-    }
-  });
 }
 
 }  // namespace ui::result_marks

@@ -8,10 +8,6 @@
 #include "app/explaining/script/trials.h"
 #include "app/front_ends/window/widgets/column.h"
 
-namespace core_check {
-enum class Verdict : std::uint8_t;
-}
-
 namespace ui::result_marks {
 
 // If the title begins with `start`, and that ends with the word `wrong`, the word is drawn in red.
@@ -24,10 +20,5 @@ scene::Style lead_style(const Column& page);
 // the seed that was clicked, or 0.
 std::uint64_t draw_seed_tiles(Column& page, const std::vector<script::Trial>& seeds,
                               std::uint64_t shown);
-
-// The sign before a check's title, whose lines have this height.
-Piece check_sign(core_check::Verdict verdict, float height);
-// A bar with a cell for each check. It shows both the progress and the verdicts.
-Piece check_strip(std::vector<core_check::Verdict> verdicts);
 
 }  // namespace ui::result_marks

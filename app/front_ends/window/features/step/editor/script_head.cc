@@ -185,12 +185,12 @@ ScriptBanner requests_banner(const Scripting& scripting, ScriptPane& pane) {
            {"script.leave", {.label = tr("Leave it")}, AnswerShiftedRequests{false}}}};
 }
 
-ScriptBanner check_banner(const core_check::Row& check) {
+ScriptBanner check_banner(const ShownCheck& check) {
   const ScriptBanner::Choice back{
       "script.back",
       {.label = tr("Go back"), .key = "Esc", .tip = {tr(info(action::kLeaveCheck).what)}},
       action::kLeaveCheck};
-  return {tr(check.is_group() ? "Small case" : "Behaviour"),
+  return {tr(check.is_small_case ? "Small case" : "Behaviour"),
           {{"script.edit_check",
             {.label = tr("Edit a copy"), .tip = {tr(info(action::kEditCheck).what)}},
             action::kEditCheck},
@@ -272,7 +272,7 @@ bool script_button(Surface& s, const std::string& name, scene::Point right_middl
 }
 
 void draw_script_head(PanelContext& c, scene::Box& rest) {
-  if (const core_check::Row* const check = c.part<CoreInStep>().opened_check())
+  if (const auto check = c.part<CoreInStep>().opened_check())
     return draw_script_banner(c, "###script_check", check_banner(*check), rest);
   draw_script_title(c, cut_top(rest, c.layout.tabbed ? 35 : 41));
   draw_script_banner(c, "###script_file", file_banner(c), rest);

@@ -161,9 +161,9 @@ void draw_result_of_checks(PanelContext& c, Column& page) {
 
 void draw_result(PanelContext& c, Column& page) {
   c.part<CoreInStep>().draw_result(c, page);
-  if (const core_check::Row* const check = c.part<CoreInStep>().opened_check()) {
+  if (const auto check = c.part<CoreInStep>().opened_check()) {
     const script::Explanation* const explanation = c.part<Diagnosing>().explanation();
-    if (check->verdict != core_check::Verdict::kFails || explanation == nullptr) return;
+    if (!check->fails || explanation == nullptr) return;
     page.rule();
     return draw_explanation(c, page, *explanation);
   }

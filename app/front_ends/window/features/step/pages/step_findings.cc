@@ -113,13 +113,13 @@ void draw_violation_card(PanelContext& c, Column& page, const check::Violation& 
   });
 }
 
-void draw_failed_check_card(const PanelContext& c, Column& page, const core_check::Row& check) {
+void draw_failed_check_card(const PanelContext& c, Column& page, const ShownCheck& check) {
   page.gap(Gap::kMedium);
   page.card(finding_paint(page.theme().danger), [&](Column& card) {
     card.text(tr("The check fails here"), colored(card.type().heading, card.theme().danger));
     card.gap(Gap::kTight);
     card.text(check.why.capitalised().text(), card.type().body);
-    c.part<CoreInStep>().draw_failed_case(card, check);
+    c.part<CoreInStep>().draw_failed_case(card);
   });
 }
 
@@ -128,16 +128,15 @@ void draw_failed_check_card(const PanelContext& c, Column& page, const core_chec
 void draw_step_findings(PanelContext& c, Column& page) {
   // One event can break many things, and the first ones explain the rest.
   constexpr std::size_t kMost = 3;
-  if (const core_check::Row* const open = c.part<CoreInStep>().opened_check();
-      open != nullptr && open->verdict == core_check::Verdict::kNotTried)
+  const std::optional<ShownCheck> check = c.part<CoreInStep>().opened_check();
+  if (check && !check->was_tried)
     return page.paragraph(tr("You still see the last run."),
                           colored(page.type().body, page.theme().warn));
   const std::uint64_t event = c.view.position.events;
   const std::vector<check::Difference>& all = c.part<Stepping>().hits().differences();
   const step::EventDifferences found = step::differences_at(all, event);
   // A small case names its own rule, and a difference or a violation would only repeat it.
-  const core_check::Row* const check = c.part<CoreInStep>().failure_here();
-  if (check != nullptr && (check->is_group() || found.here.empty())) {
+  if (c.part<CoreInStep>().fails_here() && (check->is_small_case || found.here.empty())) {
     return draw_failed_check_card(c, page, *check);
   } else if (found.here.empty() && !all.empty()) {
     draw_way_to_difference(c, page, all.front());

@@ -36,7 +36,7 @@ void draw_account(PanelContext& c, Column& page) {
     return page.paragraph(c.part<Stepping>().why_no_account(), page.type().soft);
   const step::NodeAccount* const node = c.part<Stepping>().shown_part();
   // A phone has room for a few lines, and the user has just asked why the check fails.
-  const bool fault_first = c.layout.narrow && c.part<CoreInStep>().failure_here() != nullptr;
+  const bool fault_first = c.layout.narrow && c.part<CoreInStep>().fails_here();
   if (fault_first) draw_step_findings(c, page);
   draw_step_input(c, page, *account);
   draw_involved(c, page, *account);

@@ -3,7 +3,7 @@
 
 #include <utility>
 
-#include "app/explaining/script/traced_lines.h"
+#include "app/explaining/explain/trace.h"
 #include "app/front_ends/window/features/step/scenario/scripting_state.h"
 #include "app/front_ends/window/state/program.h"
 
@@ -24,7 +24,7 @@ ScriptDocument& Scripting::State::document() {
   if (given.document == nullptr) {
     BranchText first;
     if (is_traced()) {
-      script::Outcome listed = script::lines_of_trace(*playback.run().trace());
+      script::Outcome listed = playback.run().trace()->as_script();
       first = {listed.text, BranchText::Kind::kDerived, false};
       first.take_run(std::move(listed), session);
     } else if (!given.text.empty()) {

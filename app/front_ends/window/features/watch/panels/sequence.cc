@@ -135,7 +135,7 @@ void draw_sequence(PanelContext& c, Surface& s, const scene::Box& box,
                    std::vector<scene::HitRegion>& hits) {
   SequenceState& state = c.state.own<WatchState>().sequence;
   const lesson::Covers covers = c.run.covers();
-  const explain::TraceRun* trace = c.run.shown_trace();
+  const explain::Trace* trace = c.run.shown_trace();
   scene::SequenceDiagram& diagram = trace != nullptr
                                         ? c.readings.sequence.read(*trace)
                                         : c.readings.sequence.read(*c.run.session(), covers);

@@ -1,0 +1,5 @@
+raftarium_extend(own process.cc)
+raftarium_extend(file_kinds foreign_files.cc)
+raftarium_extend(step explaining.cc)
+raftarium_extend(raftarium_cli commands.cc)
+raftarium_extend(ui actions.cc)

@@ -1,0 +1,11 @@
+foreach(folder process small_cases core_check trace_checks readers trace_run explaining window cli)
+  add_subdirectory(${folder})
+endforeach()
+# These libraries of the program declare what this add-on defines. app/absent/own_raft has the same list of functions.
+target_link_libraries(own PRIVATE own_process)
+target_link_libraries(file_kinds PRIVATE trace_readers)
+target_link_libraries(step PRIVATE own_explaining)
+target_link_libraries(raftarium_cli PRIVATE core_check trace_readers)
+if(TARGET ui)
+  target_link_libraries(ui PRIVATE core_check)
+endif()

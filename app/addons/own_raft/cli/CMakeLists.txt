@@ -1,0 +1,10 @@
+raftarium_extend(raftarium_cli
+  cmd_check.cc
+  cmd_core.cc
+  cmd_core_calls.cc
+  cmd_lab.cc
+  cmd_view.cc
+  commands.cc
+  printed_files.cc
+  trace_report.cc
+)

@@ -1,0 +1,17 @@
+raftarium_extend(ui
+  actions.cc
+  check_job.cc
+  core_checking.cc
+  core_checks.cc
+  core_loop.cc
+  core_round.cc
+  debug_dialog.cc
+  debugging.cc
+  feature.cc
+  own_cores.cc
+  own_dialog.cc
+  program_page.cc
+  recorded_check.cc
+  requests.cc
+  source_watch.cc
+)
