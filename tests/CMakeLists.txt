@@ -87,7 +87,7 @@ function(raftarium_test name)
   if(MIMALLOC_LIBRARY AND NOT tested MATCHES "^(raft|kv|storage|os)$")
     target_link_libraries(${name} PRIVATE ${MIMALLOC_LIBRARY}) # as the program does
   endif()
-  gtest_discover_tests(${name} DISCOVERY_MODE PRE_TEST PROPERTIES LABELS ${name})
+  gtest_discover_tests(${name} DISCOVERY_MODE PRE_TEST ${tests_left_out} PROPERTIES LABELS ${name})
   # scripts/test reads the sources to learn which program has a test, before that program is built.
   set(sources)
   foreach(source ${arg_UNPARSED_ARGUMENTS})
@@ -117,6 +117,17 @@ if(has_all_addons)
     export pages commands fuzzers library limits npm addons/own_raft addons/room bench)
 else()
   list(APPEND folders absent)
+  # These quick tests open a trace or start an own core, too.
+  set(tests_left_out
+    Following.TwoEntriesWithOneIndexAndTermHaveAWayEach
+    OwnPoint.AValueThatNothingHasSetMakesNoLesson
+    Step.ATraceShowsItsLine
+    StepByDecision.RightAndLeftVisitTheEventsOfTheRecord
+    TableInStep.AnOwnCore*
+    TableInStep.WhatATraceDoesNotReportIsADash
+    Window.OpenSaysWhatAWrongFileIsAndWhatItTakes)
+  list(JOIN tests_left_out : tests_left_out)
+  set(tests_left_out TEST_FILTER -${tests_left_out})
 endif()
 foreach(folder ${folders})
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)

@@ -1,10 +1,10 @@
 raftarium_library(presenting
-  board.cc
   PRECOMPILED app/simulation/session/session.h
   acting/overlay.cc
   acting/rewiring.cc
   bar_buttons.cc
   branches.cc
+  board.cc
   caption.cc
   controls.cc
   drawn_board.cc

@@ -50,7 +50,7 @@ def sanitized_tests(name: str, budget: int, *arguments: str) -> Part:
 PARTS = [
     Part("format", 20, ["scripts/format", "--check"]),
     Part("shell", 15, ["bash", "-c", "shellcheck -x -P SCRIPTDIR scripts/common/*.sh "
-                                     "$(grep -rlE '^#!.*bash' scripts .ci tests/*/*.sh)"]),
+                                     "$(grep -rlE '^#!.*bash' scripts .ci $(git ls-files 'tests/*.sh'))"]),
     Part("workflows", 10, ["tests/tidy/workflows.sh"], excuses=[NO_MICROMAMBA]),
     Part("build dev", 120, build("dev")),
     tests("dev", 600, environment=FIXED_SEED),

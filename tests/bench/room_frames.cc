@@ -6,11 +6,11 @@
 #include <thread>
 
 #include "app/addons/room/window/classroom.h"
+#include "app/addons/room/window/panels.h"
 #include "app/front_ends/window/features/lectures/audience.h"
 #include "tests/addons/room/ask_room.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
-#include "app/addons/room/window/panels.h"
 
 namespace {
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "app/addons/own_raft/explaining/trace_answers.h"
 #include "app/addons/own_raft/readers/trace_file.h"
 #include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/explaining/step/account.h"
@@ -11,7 +12,6 @@
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/characters/json_writer.h"
 #include "tests/bench/cpu_time.h"
-#include "app/addons/own_raft/explaining/trace_answers.h"
 
 namespace {
 

@@ -3,13 +3,13 @@
 #include <cstdio>
 #include <string>
 
+#include "app/addons/own_raft/explaining/trace_answers.h"
 #include "app/addons/own_raft/readers/trace_file.h"
 #include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/explaining/why/way_on.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/characters/json_writer.h"
 #include "tests/bench/cpu_time.h"
-#include "app/addons/own_raft/explaining/trace_answers.h"
 
 namespace {
 

@@ -54,7 +54,7 @@ inline raft::ConfChange random_change(raft::Rng& rng) {
 
 // One random act; what cannot be done at the moment is not done.
 inline void act_at_random(sim::Cluster& cluster, raft::Rng& rng, std::uint64_t& values,
-                   const Acts& acts = {}) {
+                          const Acts& acts = {}) {
   const sim::NodeId node{1 + rng.below(5)};
   if (acts.changes && rng.chance(1, 8)) {
     const raft::ConfChange change = random_change(rng);

@@ -9,7 +9,7 @@ import re
 from sources import Problem, code_only, files, read
 
 FOLDERS = ("raft", "kv", "storage", "app/simulation/cluster", "app/simulation/checks", "app/checking/readers",
-           "app/simulation/scenario")
+           "app/simulation/scenario", "app/addons/own_raft/trace_checks", "app/addons/own_raft/readers")
 
 # Word, pattern, why.
 FORBIDDEN = [

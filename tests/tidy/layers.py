@@ -105,6 +105,8 @@ WINDOW_ORDER = ("widgets", "state", "common", "App", "features", "shell", "platf
 BUILDS_ON = {
     "watch": (),
     "step": ("watch",),
+    "own_raft": ("watch", "step"),
+    "room": ("lessons", "lectures"),
     "lessons": ("watch", "step"),
     "draw_logs": ("watch", "lessons"),
     "story": ("watch", "lessons", "draw_logs"),
@@ -194,6 +196,9 @@ def check_include(path, name):
     source, target = folder_of(path), folder_of(name)
     if source == target == PATH["window"]:
         return check_in_window(path, name)
+    if target == PATH["window"] and re.match(r"app/addons/\w+/window/", path):
+        # An add-on's window is a feature, and its own folder has the row in BUILDS_ON.
+        return check_in_window(f"{target}/features/{path.split('/')[2]}/{path.split('/')[-1]}", name)
     if source not in MAY_SEE or target is None or target == source:
         return None
     if target == "tests":

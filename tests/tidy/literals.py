@@ -15,7 +15,7 @@ NUMBER = re.compile(r"(?<![\w.])\d[\w.']*")
 
 def check(root: Path) -> list[Problem]:
     problems = []
-    for path in files(root, ".cc", ".h", below=(WINDOW,)):
+    for path in files(root, ".cc", ".h", below=(WINDOW, "app/addons/own_raft/window", "app/addons/room/window")):
         text = read(root, path)
         if not PANEL.search(path) or path.endswith(("_keys.cc", "/actions.cc")):
             continue

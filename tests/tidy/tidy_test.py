@@ -249,6 +249,10 @@ class Layers(TreeTest):
                 ("app/export/a.cc", "app/front_ends/window/window.h"), ("app/front_ends/window/a.cc", "app/front_ends/cli/main.h"),
                 ("app/simulation/session/a.cc", "app/checking/readers/json_lines.h"),
                 ("app/support/words/a.h", "app/simulation/cluster/fact.h"),
+                ("app/explaining/why/a.cc", "app/addons/own_raft/trace_run/trace_run.h"),
+                ("app/front_ends/window/shell/a.cc", "app/addons/room/host/host.h"), ("app/absent/room/a.cc", "app/addons/room/host/host.h"),
+                ("app/addons/room/window/a.cc", "app/addons/own_raft/window/own_cores.h"),
+                ("app/addons/room/window/a.cc", "app/front_ends/window/shell/panels.h"),
                 ("raft/a.cc", "tests/raft/cluster.h")]:
             with self.subTest(path=path, name=name):
                 self.assert_bad(layers, path, f'// x\n#include "{name}"\n', f"{path}:2", name)

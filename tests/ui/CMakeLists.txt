@@ -15,6 +15,7 @@ raftarium_test(ui_test_of_modes
   storytelling_test.cc
   LIBS ui_harness pages)
 
+# Follows the manual's tutorials, and draws their pictures.
 raftarium_test(tutorials_test
   PRECOMPILED tests/ui/harness.h
   tutorials/page.cc
@@ -125,5 +126,3 @@ raftarium_test(ui_together_test
   ways_test.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/tab_state.cc
   LIBS ui_harness pages network)
-
-# Follows the manual's tutorials, and draws their pictures.

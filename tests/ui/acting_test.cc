@@ -11,12 +11,12 @@
 #include <string>
 #include <vector>
 
+#include "app/addons/room/window/panels.h"
 #include "app/front_ends/web/description.h"
 #include "app/pictures/class_picture/description.h"
 #include "raft/node_name.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
-#include "app/addons/room/window/panels.h"
 
 namespace ui {
 namespace {

@@ -2,11 +2,11 @@
 #include <gtest/gtest.h>
 
 #include "app/addons/room/window/classroom.h"
+#include "app/addons/room/window/panels.h"
 #include "app/front_ends/window/features/sharing/export_state.h"
 #include "app/front_ends/window/shell/actions.h"
 #include "app/front_ends/window/shell/manual_pages.h"
 #include "tests/ui/every_size.h"
-#include "app/addons/room/window/panels.h"
 
 namespace ui {
 namespace {

@@ -4,13 +4,13 @@
 #include <algorithm>
 
 #include "app/addons/room/window/classroom.h"
+#include "app/addons/room/window/panels.h"
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/lessons/learning.h"
 #include "app/front_ends/window/platform/png.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
-#include "app/addons/room/window/panels.h"
 
 namespace ui {
 namespace {

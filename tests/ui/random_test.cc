@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "app/addons/own_raft/explaining/trace_answers.h"
 #include "app/addons/room/window/classroom.h"
+#include "app/addons/room/window/panels.h"
 #include "app/checking/drawn/reader.h"
 #include "app/checking/drawn/starts.h"
 #include "app/front_ends/window/features/draw_logs/actions.h"
@@ -33,8 +35,6 @@
 #include "tests/source_tree.h"
 #include "tests/ui/lecture_editing.h"
 #include "tests/ui/same_moment.h"
-#include "app/addons/room/window/panels.h"
-#include "app/addons/own_raft/explaining/trace_answers.h"
 
 namespace ui {
 namespace {

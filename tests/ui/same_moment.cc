@@ -8,13 +8,13 @@
 #include <imgui_internal.h>
 
 #include "app/addons/room/window/classroom.h"
+#include "app/addons/room/window/panels.h"
 #include "app/front_ends/window/features/draw_logs/setting_up.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/lessons/puzzling.h"
 #include "app/front_ends/window/features/story/storytelling.h"
 #include "app/pictures/desk_picture/sequence.h"
-#include "app/addons/room/window/panels.h"
 
 namespace ui {
 namespace {

@@ -6,6 +6,7 @@
 #include <ostream>
 
 #include "app/addons/room/window/classroom.h"
+#include "app/addons/room/window/panels.h"
 #include "app/front_ends/window/features/draw_logs/actions.h"
 #include "app/front_ends/window/features/draw_logs/setting_up.h"
 #include "app/front_ends/window/features/lectures/actions.h"
@@ -20,7 +21,6 @@
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
 #include "tests/ui/same_moment.h"
-#include "app/addons/room/window/panels.h"
 
 namespace ui {
 namespace {

@@ -29,6 +29,7 @@ Status measure_process(const Emit& emit) {
 }  // namespace
 
 Status run_own(const Emit& emit) {
+  if (!own::starts_programs()) return ok();  // without the add-on, there is nothing to measure
   RAFT_TRY(measure_process(emit));
   sim::ClusterConfig config;
   config.nodes = 1;

@@ -21,8 +21,10 @@ void add_task(Section& section, lesson::Task task, sim::Position from, sim::Posi
                            [&](const auto& one) { return one.at.events >= from.events; });
   for (std::size_t move = 0; move + 1 < task.model; ++move) {
     const std::vector<scenario::Statement>& given = task.moves[move].statements;
-    next += std::count_if(given.begin(), given.end(), scenario::known_command);
-    section.stretches.push_back(next->at);
+    // The task was planned on a copy, where a line such as `crash leader` may have meant more.
+    next += std::min(std::count_if(given.begin(), given.end(), scenario::known_command),
+                     all.end() - next);
+    section.stretches.push_back(next != all.end() && next->at.events < to.events ? next->at : to);
   }
   section.stretches.push_back(to);
   section.task = std::move(task);

@@ -2,7 +2,7 @@
 // lesson screen and the lesson's web page both take their pictures from it. A section is a beat, or
 // the part of a step up to the commands that decide a question or a task.
 //
-// The scenes of app/teaching/lesson/outline are for a class: they follow the wall's texts, omit
+// The scenes of app/teaching/lesson/outline are for a class: they have less text, omit
 // trimmed steps, and do the tasks. A reader gets all the prose, and makes the moves.
 #pragma once
 

@@ -19,7 +19,7 @@ SOURCES_AT_ONCE = 40
 COMPILER_ERROR = "[clang-diagnostic-error]"
 # What app/front_ends/web includes, last of all: the headers of libraries are this machine's.
 EMSCRIPTEN = Path("/usr/share/emscripten/cache/sysroot/include")
-NEED_EMSCRIPTEN = ("app/front_ends/web/", "app/front_ends/node/", "app/addons/own_raft/process/process_js.cc")
+NEED_EMSCRIPTEN = ("app/addons/room/web/", "app/front_ends/web/", "app/front_ends/node/", "app/addons/own_raft/process/process_js.cc")
 # Their headers are not on this system. scripts/ci/other-system compiles them with all warnings instead.
 OTHER_SYSTEMS = ("app/support/os/windows/", "app/support/os/macos/", "storage/database_locks_windows")
 

@@ -9,6 +9,7 @@
 
 #include "app/addons/room/network/server.h"
 #include "app/addons/room/window/classroom.h"
+#include "app/addons/room/window/panels.h"
 #include "app/explaining/explain/first_start.h"
 #include "app/front_ends/web/class_state.h"
 #include "app/front_ends/window/features/draw_logs/setting_up.h"
@@ -26,7 +27,6 @@
 #include "tests/addons/room/ask_room.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
-#include "app/addons/room/window/panels.h"
 
 namespace ui {
 namespace {

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "app/addons/own_raft/explaining/trace_answers.h"
 #include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/simulation/cluster/watchers.h"
 #include "app/simulation/scenario/names.h"
@@ -16,7 +17,6 @@
 #include "tests/claims/tick/tick_claims.h"
 #include "tests/claims/traces.h"
 #include "tests/claims/untidy.h"
-#include "app/addons/own_raft/explaining/trace_answers.h"
 
 namespace claims {
 namespace {

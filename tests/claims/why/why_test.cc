@@ -9,6 +9,7 @@
 #include <set>
 #include <sstream>
 
+#include "app/addons/own_raft/explaining/trace_answers.h"
 #include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/checking/experiment/same_course.h"
 #include "app/explaining/why/way_on.h"
@@ -22,7 +23,6 @@
 #include "tests/claims/why/chains.h"
 #include "tests/claims/why/reading.h"
 #include "tests/source_tree.h"
-#include "app/addons/own_raft/explaining/trace_answers.h"
 
 namespace claims {
 namespace {

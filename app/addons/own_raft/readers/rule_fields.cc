@@ -25,7 +25,7 @@ constexpr Field kFields[] = {
     {"entry_term", Form::kTerm}, {"leader_commit", Form::kIndex}, {"entry", Form::kIndex},
     {"content", Form::kText},    {"stored_term", Form::kTerm},    {"stored_vote", Form::kChoice},
     {"voters", Form::kNodes},    {"learners", Form::kNodes},      {"outgoing", Form::kNodes},
-    {"group", Form::kText},      {"reason", Form::kText}, {"under_lease", Form::kTruth},
+    {"group", Form::kText},      {"reason", Form::kText},         {"under_lease", Form::kTruth},
 };
 
 bool is_whole(std::string_view value) { return is_digits(value) && scaled_number(value, 0); }

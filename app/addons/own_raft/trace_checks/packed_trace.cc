@@ -16,17 +16,18 @@ constexpr std::size_t kBlockBytes = 1 << 18;
 template <class Record, class Codec>
 void each_member(Record& record, std::uint64_t& file_number, Codec& codec) {
   auto& [line, file, file_line, at, node, kind, known, term, id, cause, event, reason, role, vote,
-         commit, applied, last, candidate, granted, pre_vote, under_lease, entries, from_index, index,
-         entry_term, leader_commit, message, type, from, to, reject, message_term, stored_term,
-         stored_vote, config, holders, counted, first_server, source, of_tester, bookmark, cuts,
-         group, json, term_guessed, term_unknown, indexes_shifted, plain_names] = record;
+         commit, applied, last, candidate, granted, pre_vote, under_lease, entries, from_index,
+         index, entry_term, leader_commit, message, type, from, to, reject, message_term,
+         stored_term, stored_vote, config, holders, counted, first_server, source, of_tester,
+         bookmark, cuts, group, json, term_guessed, term_unknown, indexes_shifted, plain_names] =
+      record;
   const auto members = [&codec](auto&... all) { (codec.member(all), ...); };
   members(line, file_number, file_line, at.millis, node.value, kind, known, term.value, id, cause,
-          event, reason, role, vote, commit, applied, last, candidate, granted, pre_vote, under_lease, entries,
-          from_index, index, entry_term, leader_commit, message, type, from, to, reject,
-          message_term, stored_term, stored_vote, config, holders, counted, first_server, source,
-          of_tester, bookmark, cuts, group, json, term_guessed, term_unknown, indexes_shifted,
-          plain_names);
+          event, reason, role, vote, commit, applied, last, candidate, granted, pre_vote,
+          under_lease, entries, from_index, index, entry_term, leader_commit, message, type, from,
+          to, reject, message_term, stored_term, stored_vote, config, holders, counted,
+          first_server, source, of_tester, bookmark, cuts, group, json, term_guessed, term_unknown,
+          indexes_shifted, plain_names);
 }
 
 // Hands the parts of a value that has several, or that wraps a number, to the codec.

@@ -27,7 +27,7 @@ struct CoreState {
     std::vector<std::string> printed{};  // by a build or a start that has failed
   };
   Loop loop;
-  // the folds of the source that are open in this event
+  // What the dialog "Debug this event" shows.
   struct Debugging {
     std::string written{}, debugger{}, command{}, vs_code{}, hint{};
     bool from_recording = false;  // the user has not typed the core's command

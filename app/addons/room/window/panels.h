@@ -32,6 +32,7 @@ struct GiveHome {
 void carry_out(const OpenRoom& ask, Common& app);
 void carry_out(const GiveHome& ask, Common& app);
 
+// The buttons of an open room, for the notes and for its dialog.
 void add_room_controls(PanelContext& c, Column& column);
 void draw_room(PanelContext& c, DialogBox& box);
 

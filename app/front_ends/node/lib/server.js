@@ -170,7 +170,7 @@ const serve = (wish) => {
   listener.listen(0, '127.0.0.1', () => {
     server.host = `127.0.0.1:${/** @type {import('net').AddressInfo} */ (listener.address()).port}`;
     const address = `http://${server.host}${server.secret}`;
-    console.log(`Raftarium is open at ${address}\nCtrl+C ends it.`);
+    console.log(`Raftarium is open at ${address}\nIf no browser shows it, copy this address into one. Ctrl+C ends it.`);
     openBrowser(address);
   });
   endWithParent();

@@ -21,7 +21,7 @@ inline constexpr Action kWatchMode{"view.watch"};
 inline constexpr Action kNextAtNode{"session.next_at_node"};
 inline constexpr Action kStepMode{"view.step"};
 
-// features/own_core
+// app/addons/own_raft
 inline constexpr Action kOwnCore{"session.own_core"};
 inline constexpr Action kEditCheck{"checks.edit"};
 inline constexpr Action kLeaveCheck{"checks.back"};

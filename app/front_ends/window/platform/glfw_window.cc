@@ -79,6 +79,7 @@ struct Listener {
   // Draws a frame while the user drags a window. It is set only between frames.
   std::function<void()> draw_between_frames{};
   bool draws_in_drag = false;
+  std::function<void()> at_first_scale{};  // called once, when the system changes the scale
 
   bool ignores_keys() const {
     return waiting && !(ImGui::GetIO().WantTextInput && app.state().dialog.open == Dialog::kNone);
@@ -183,8 +184,10 @@ void listen(GLFWwindow* window) {
   });
   glfwSetWindowFocusCallback(window, [](GLFWwindow* at, int) { ++listener_of(at).heard; });
   glfwSetFramebufferSizeCallback(window, [](GLFWwindow* at, int, int) { ++listener_of(at).heard; });
-  glfwSetWindowContentScaleCallback(window,
-                                    [](GLFWwindow* at, float, float) { ++listener_of(at).heard; });
+  glfwSetWindowContentScaleCallback(window, [](GLFWwindow* at, float, float) {
+    ++listener_of(at).heard;
+    if (const auto call = std::exchange(listener_of(at).at_first_scale, {})) call();
+  });
 }
 
 // A closed window reports no releases, so its keys and buttons would stay down.
@@ -463,15 +466,17 @@ int show(App& app, const Settings& kept) {
   const Result<std::unique_ptr<Screen>> opened = Screen::open(size.width, size.height);
   if (!opened) return fail(opened.error().message + "; `raftarium shot` draws without it");
   GLFWwindow* const window = (*opened)->window();
-  if (os::is_wayland()) {
-    const Size exact = fit_to_screen(kept, window);
-    if (exact.width != size.width) glfwSetWindowSize(window, exact.width, exact.height);
-  }
   // Other systems keep a new window on the screen by themselves.
   if (os::kWindows && size.fills) glfwMaximizeWindow(window);
   Listener listener{.app = app, .window = window};
   glfwSetWindowUserPointer(window, &listener);
   listen(window);
+  if (os::is_wayland() && kept.width <= 0) {
+    listener.at_first_scale = [window, &kept] {
+      const Size exact = fit_to_screen(kept, window);
+      glfwSetWindowSize(window, exact.width, exact.height);
+    };
+  }
   clipboard::connect({[] { return glfwGetClipboardString(nullptr); },
                       [](const char* text) { glfwSetClipboardString(nullptr, text); }});
   if (os::desktop_has_chooser()) {

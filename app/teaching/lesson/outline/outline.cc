@@ -74,7 +74,7 @@ class Outliner {
     bool asks_later = false;
     for (auto scene = scenes_.rbegin(); scene != scenes_.rend(); ++scene) {
       asks_later = asks_later || scene->kind == SceneKind::kQuestion;
-      if (asks_later && lesson.steps[scene->step].wall.empty() &&
+      if (asks_later && !says_wall(lesson.steps[scene->step]) &&
           !lesson::opens_message(scene->focus) && !lesson::opens_node(scene->focus))
         scene->covers.add({lesson::Coverable::kForecast, {}});
     }
@@ -90,10 +90,12 @@ class Outliner {
     return presses_ == Presses::kBeats && one.beats.size() > 1;
   }
 
+  bool says_wall(const lesson::Step& one) const { return !one.wall.empty() && !plays_beats(one); }
+
   void place(Scene& scene, std::size_t part) const {
     scene.at = played_.parts[step_][part];
-    const bool shows_disk = scene.kind != SceneKind::kQuestion && !step().wall.empty() &&
-                            lesson::opens_node(scene.focus);
+    const bool shows_disk =
+        scene.kind != SceneKind::kQuestion && says_wall(step()) && lesson::opens_node(scene.focus);
     scene.covers = (shows_disk ? lesson::covers_of_opened_node : lesson::covers_at)(played_.lesson,
                                                                                     step_, part);
   }
@@ -178,6 +180,7 @@ class Outliner {
       }
       std::erase_if(scene.text, lesson::is_for_readers);
       scene.focus = focus_;
+      scene.id = wall_slide_before(end);
       for (Scene& answer : answers_) answer.focus = focus_;
       if (beat > 0 && scenes_.back().kind == SceneKind::kStep &&
           scenes_.back().at == played_.parts[step_][part] &&
@@ -188,6 +191,25 @@ class Outliner {
       }
       for (; part < end; ++part) add_part(part);
     }
+    // No beat can show the code or the pictures that the author has made for the wall.
+    for (const lesson::Block& block : step().wall) {
+      if (!lesson::is_figure(block)) continue;
+      Scene scene{.step = step_, .title = step().title, .focus = focus_, .figure = block};
+      scene.id = wall_slide_before(parts.size());
+      add_scene(std::move(scene), parts.size());
+    }
+  }
+
+  // A beat has the notes of the wall's last headline before the next beat, or else of its first.
+  lesson::SlideId wall_slide_before(std::size_t next_beat) const {
+    const std::size_t line = next_beat == step().parts.size()
+                                 ? SIZE_MAX
+                                 : std::get<lesson::Prose>(step().parts[next_beat]).blocks[0].line;
+    lesson::SlideId found;
+    for (const lesson::Block& block : step().wall) {
+      if (is_heading(block) && (block.line < line || found.line == 0)) found = {block.line};
+    }
+    return found;
   }
 
   // Each heading begins a press, at the moment where it stands. Text before all headings goes with

@@ -1,4 +1,5 @@
-// What every core has to do holds for ours. tests/addons/own_raft/cores/mistakes_test.py plants the mistakes.
+// What every core has to do holds for ours. tests/addons/own_raft/cores/mistakes_test.py plants the
+// mistakes.
 #include <gtest/gtest.h>
 
 #include <set>

@@ -14,7 +14,8 @@ namespace core_check {
 namespace {
 
 std::string core_in_style(const std::string& style) {
-  return "python3 -S '" + std::string(in_source_tree("tests/addons/own_raft/cores/styles.py")) + "' " + style;
+  return "python3 -S '" + std::string(in_source_tree("tests/addons/own_raft/cores/styles.py")) +
+         "' " + style;
 }
 
 small_cases::Failure last_case_of(const small_cases::Group& group, const std::string& core) {

@@ -19,7 +19,8 @@ struct Planted {
 
 std::vector<Planted> all_planted() {
   std::vector<Planted> all;
-  for (const auto& row : nlohmann::json::parse(text_of("tests/addons/own_raft/differences/planted.json"))) {
+  for (const auto& row :
+       nlohmann::json::parse(text_of("tests/addons/own_raft/differences/planted.json"))) {
     Planted& one = all.emplace_back();
     one.name = row["name"];
     one.difference = row["difference"];

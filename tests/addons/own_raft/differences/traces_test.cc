@@ -2,8 +2,8 @@
 #include <string>
 #include <vector>
 
-#include "tests/addons/own_raft/readers/told.h"
 #include "tests/addons/own_raft/differences/runs.h"
+#include "tests/addons/own_raft/readers/told.h"
 
 namespace differences_test {
 namespace {

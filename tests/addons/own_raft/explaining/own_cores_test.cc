@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "app/addons/own_raft/explaining/trace_answers.h"
 #include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/own_program.h"
@@ -9,7 +10,6 @@
 #include "tests/claims/traces.h"
 #include "tests/source_tree.h"
 #include "tests/why/asked.h"
-#include "app/addons/own_raft/explaining/trace_answers.h"
 
 namespace why {
 namespace {
@@ -183,8 +183,9 @@ TEST(WhyInTraces, WhatATraceLacksIsNotReported) {
 
 TEST(WhyInTraces, EveryQuestionHasAnAnswerAtEveryLineOfOddTraces) {
   std::size_t answers = 0;
-  for (const char* folder : {"assets", "tests/addons/own_raft/readers/traces", "tests/faults/traces",
-                             "tests/hostile/trace", "tests/fuzzers/corpus/trace"}) {
+  for (const char* folder :
+       {"assets", "tests/addons/own_raft/readers/traces", "tests/faults/traces",
+        "tests/hostile/trace", "tests/fuzzers/corpus/trace"}) {
     for (const auto& file : std::filesystem::directory_iterator(in_source_tree(folder))) {
       if (file.path().extension() != ".jsonl") continue;
       Result<explain::TraceRun> trace = explain::TraceRun::open(file.path().string());

@@ -11,8 +11,10 @@
 #include <string_view>
 #include <vector>
 
+#include "app/addons/own_raft/explaining/debugger_way.h"
 #include "app/addons/own_raft/explaining/own_calls.h"
 #include "app/addons/own_raft/explaining/source_folder.h"
+#include "app/addons/own_raft/explaining/trace_answers.h"
 #include "app/addons/own_raft/process/line_report.h"
 #include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/explaining/step/findings.h"
@@ -22,8 +24,6 @@
 #include "app/support/files/scratch_folder.h"
 #include "app/support/files/whole_file.h"
 #include "tests/source_tree.h"
-#include "app/addons/own_raft/explaining/debugger_way.h"
-#include "app/addons/own_raft/explaining/trace_answers.h"
 
 namespace step {
 namespace {

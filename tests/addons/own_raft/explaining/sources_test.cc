@@ -4,6 +4,7 @@
 #include <map>
 #include <sstream>
 
+#include "app/addons/own_raft/explaining/trace_answers.h"
 #include "app/addons/own_raft/readers/trace_file.h"
 #include "app/addons/own_raft/trace_run/trace_run.h"
 #include "app/explaining/step/account.h"
@@ -11,9 +12,8 @@
 #include "app/simulation/session/world.h"
 #include "app/simulation/teller/labels.h"
 #include "app/support/files/scratch_folder.h"
-#include "tests/step/runs.h"
-#include "app/addons/own_raft/explaining/trace_answers.h"
 #include "tests/source_tree.h"
+#include "tests/step/runs.h"
 
 namespace step {
 namespace {

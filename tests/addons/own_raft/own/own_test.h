@@ -18,7 +18,8 @@ inline std::string python_core() {
 
 // One of the programs of odd_core.py, which do one thing that no core may do.
 inline std::string odd_core(std::string_view what) {
-  return "python3 '" + in_source_tree("tests/addons/own_raft/own/odd_core.py") + "' " + std::string(what);
+  return "python3 '" + in_source_tree("tests/addons/own_raft/own/odd_core.py") + "' " +
+         std::string(what);
 }
 
 inline session::RunOutcome run(std::string_view text, const std::string& core,

@@ -51,7 +51,8 @@ TEST(JepsenHistory, ARegisterInEdn) {
 TEST(JepsenHistory, AWriteHasTheValueWithWhichItCompletes) {
   const auto write = [](const std::string& completed) {
     return "{:process 0, :type :invoke, :f :write, :value 3}\n"
-           "{:process 0, :type :ok, :f :write, :value " + completed + "}\n";
+           "{:process 0, :type :ok, :f :write, :value " +
+           completed + "}\n";
   };
   const std::string versioned = "{:value 3, :version 1}";
   EXPECT_EQ(verdict(write(versioned) + read(versioned)), kGood);

@@ -6,6 +6,23 @@
 namespace random_acts {
 namespace {
 
+TEST(ClusterChecks, TheHistoryOfEachSeedIsReadBackWhole) {
+  for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+    sim::Cluster cluster = boot(seed);
+    Watch watch;
+    raft::Rng rng(seed, 77);
+    std::uint64_t values = 1;
+    for (std::uint64_t tick = 0; tick < 100; tick += 2) {
+      run(cluster, watch, tick * 1000);
+      act_at_random(cluster, rng, values);
+    }
+    const check::History history = check::history_of(cluster.view().requests);
+    const auto again = check::read_history(check::write_history(history));
+    ASSERT_TRUE(again) << again.error().message;
+    EXPECT_EQ(*again, history);
+  }
+}
+
 TEST(ClusterChecks, ATraceOfARunIsCheckedLikeTheRun) {
   bool snapshots = false;
   for (std::uint64_t seed = 1; seed <= 6; ++seed) {
@@ -21,10 +38,6 @@ TEST(ClusterChecks, ATraceOfARunIsCheckedLikeTheRun) {
       run(cluster, watch, tick * 1000);
       act_at_random(cluster, rng, values);
     }
-    const check::History history = check::history_of(cluster.view().requests);
-    const auto again = check::read_history(check::write_history(history));
-    ASSERT_TRUE(again) << again.error().message;
-    EXPECT_EQ(*again, history);
     const auto trace = check::read_trace(watch.trace);
     ASSERT_TRUE(trace) << trace.error().message;
     EXPECT_EQ(trace->size(), watch.facts);

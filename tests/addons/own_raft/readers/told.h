@@ -16,7 +16,8 @@ namespace check_test {
 using Names = std::vector<std::string>;
 
 inline std::string file_text(const std::string& name) {
-  std::ifstream in(in_source_tree("tests/addons/own_raft/readers/traces/" + name), std::ios::binary);
+  std::ifstream in(in_source_tree("tests/addons/own_raft/readers/traces/" + name),
+                   std::ios::binary);
   std::stringstream text;
   text << in.rdbuf();
   EXPECT_FALSE(text.str().empty()) << name;

@@ -33,9 +33,9 @@ enum class StepTab : std::uint8_t {
 
 struct StepState {
   step::Stops stops{};
-  bool chose_stops = false;  // until then, each run begins with the stops that suit it
-  std::string folder;        // the user lets Step read the source below it; empty: none
-  std::set<std::string> unfolded;
+  bool chose_stops = false;        // until then, each run begins with the stops that suit it
+  std::string folder;              // the user lets Step read the source below it; empty: none
+  std::set<std::string> unfolded;  // the folds of the source that are open in this event
   StepTab tab = StepTab::kEvent;
   bool pane_open = true;      // Watch's right pane opens and closes on its own
   bool stops_open = false;    // the fold Stops in the left pane

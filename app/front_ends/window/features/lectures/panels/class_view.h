@@ -18,6 +18,5 @@ void draw_lecturer_screen(PanelContext& c);
 // Returns the part of the window to the right of the lecturer's picture, and below the clock. An
 // upright window has no such part, and gives its whole width.
 scene::Box side_of_lecturer_screen(const Layout& window);
-// The buttons of an open room, for the notes and for its dialog.
 
 }  // namespace ui
