@@ -17,6 +17,7 @@ class Options:
         # Asking lab.go itself would need Go.
         lab = (prefix / "share/raftarium/examples/lab/lab.go").read_text(encoding="utf-8")
         self.of["raftarium lab"] |= {dashes + name for name in re.findall(r'flags\.\w+\((?:&\S+ )?"([\w-]+)",', lab) for dashes in ("-", "--")}
+        self.of["raftarium lab"].add("-h")  # Go's flag package gives it to every command
         self.names = {*self.of, *(" ".join(name.split()[:2]) for name in self.of)}
 
     def problem_of(self, command: str) -> str:

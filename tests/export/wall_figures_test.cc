@@ -150,7 +150,11 @@ TEST_F(WallFigures, AnOmittedStepRunsUnseenAndAnOmittedQuestionShowsItsResult) {
 }
 
 TEST_F(WallFigures, AFirstPressKeepsTheClientThatHasJustHeardItsAnswer) {
-  Lecture lecture = lecture_of("1 05-how-many-can-fail.md omit 1,2?");
+  // With beats, the first press would be the write itself.
+  text =
+      *files::read_file(in_source_tree("lessons/05-how-many-can-fail.md"), lesson::kMaxLessonBytes);
+  replace("beats: yes\n", "");
+  Lecture lecture = lecture_of("1 a.md omit 1,2?");
   const std::vector<picture::Client> clients = lecture.show({}).content.clients;
   ASSERT_EQ(clients.size(), 1U);
   EXPECT_EQ(clients.front().hearing, picture::Hearing::kDone);

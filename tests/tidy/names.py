@@ -33,6 +33,8 @@ def texts(root: Path) -> list[tuple[str, int, str]]:
     if (root / words.catalogs.MAIN).exists():
         found += [(*place, f"{english} {chinese}") for english, (place, chinese) in words.table(root).items()]
     for path in files(root, ".md", ".playlist"):
+        if path == "docs/reference.md":  # generated from the help, where "run FILE" is a command
+            continue
         if path == "README.md" or path.startswith(("docs/", "lessons/", "assets/puzzles/")):
             found += [(path, line, text) for line, text in enumerate(read(root, path).splitlines(), 1)]
     return found

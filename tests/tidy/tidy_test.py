@@ -69,7 +69,7 @@ class OneName(TreeTest):
     def test_a_second_name_is_found(self):
         for text, name in [("It is durable", "stored"), ("its noop", "no-op"), ("entry 4·2", "4:2"), ("A property is broken", "violated")]:
             self.assert_bad(words, CATALOG, po_of(f"{text}\n\t文\n"), CATALOG + ":4", name)
-        self.assert_good(words, CATALOG, "vote-not-durable is on\n\t文\n")
+        self.assert_good(words, CATALOG, po_of("vote-not-durable is on\n\t文\n"))
 
     def test_a_former_name_is_found(self):
         self.assert_bad(names, CATALOG, po_of("Leave demo mode\n\t文\n"), CATALOG + ":4", "class picture")

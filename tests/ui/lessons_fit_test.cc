@@ -208,9 +208,11 @@ TEST(GuideFits, TheHandsNeedNoScrollbarOnALaptop) {
   open_and_draw(h, in_source_tree("tests/ui/stored.playlist"));
   ASSERT_TRUE(h.click("notes.scene:5"));
   h.settle();
-  h.key(key::kPageDown);
-  h.settle();
-  h.frame(3);
+  for (int beat = 0; beat < 9 && !h.has("notes.hands"); ++beat) {
+    h.key(key::kPageDown);
+    h.settle();
+    h.frame(3);
+  }
   ASSERT_TRUE(h.has("notes.hands"));
   EXPECT_EQ(ImGui::FindWindowByName("###notes_status")->ScrollMax.y, 0);
 }

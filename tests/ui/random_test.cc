@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "app/addons/own_raft/explaining/trace_answers.h"
+#include "app/explaining/explain/trace.h"
 #include "app/addons/room/window/classroom.h"
 #include "app/addons/room/window/panels.h"
 #include "app/checking/drawn/reader.h"
@@ -402,10 +402,10 @@ class RandomUser {
     const Asking::Open* open = h_.app().part<Asking>().open();
     if (open == nullptr) return "";
     if (h_.app().playback().run().covers().any()) return "an answer is shown beside hidden parts";
-    const explain::TraceRun* trace = h_.app().playback().run().trace();
+    const explain::Trace* trace = h_.app().playback().run().trace();
     const words::ServerNumbers numbers(h_.app().playback().run().first_server());
     const Result<why::Answer> fresh = trace != nullptr
-                                          ? why::answer(*trace, open->question)
+                                          ? trace->answer(open->question)
                                           : why::answer(h_.session(), open->question, open->acting);
     const bool same =
         fresh ? open->answer && why::text_of(*fresh) == why::text_of(*open->answer) : !open->answer;

@@ -57,8 +57,10 @@ class Wall : public testing::Test {
 TEST_F(Wall, NamesABrokenPropertyOnlyOnceItIsBroken) {
   ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/10-figure-8.md")));
   EXPECT_FALSE(shows("is violated"));
-  constexpr std::size_t kLastAnswer = 11;
-  ASSERT_TRUE(h.app().part<Lecture>().go_to(0, kLastAnswer));
+  const auto& presses = h.app().part<Lecture>().now()->script().presses;
+  std::size_t last_answer = presses.size() - 1;
+  while (presses.at(last_answer).kind() != story::SceneKind::kAnswer) --last_answer;
+  ASSERT_TRUE(h.app().part<Lecture>().go_to(0, last_answer));
   EXPECT_TRUE(shows("is violated"));
   ASSERT_TRUE(h.app().part<Lecture>().go_to(0, SIZE_MAX));
   EXPECT_FALSE(shows("is violated")) << "the last press shows the right rule as code";

@@ -3,6 +3,7 @@
 
 import subprocess
 import sys
+import time
 from pathlib import Path
 
 from window import Display, Failure, Window, node, scratch, take_steps
@@ -25,7 +26,10 @@ def turn_the_slides(window):
     window.click("welcome.lecture:lecture")
     window.click("notes.scene:9")
     window.move_to("notes.end")
-    window.tap("Next")
+    for _ in range(12):  # a press ends a movement, or shows the next beat
+        if "question.answer:1" not in window.dump()["widgets"]:
+            window.tap("Next")
+            time.sleep(1)
     window.wait_for("a question for the class", lambda dump: "question.answer:1" in dump["widgets"])
 
 
@@ -73,9 +77,10 @@ def make_a_lesson(window):
 
 def go_to_a_beat(window):
     window.click("welcome.learn")
-    for _ in range(3):
-        window.wait_for_rest()
+    start = window.wait_for("the lesson", lambda dump: "lesson.next" in dump["widgets"])["state"]["event"]
+    while window.state()["event"] == start:
         window.click("lesson.next")
+        time.sleep(4)  # the button is disabled during the beat's movement
     window.wait_for_rest()
     window.beat = window.dump()
     window.process.terminate()

@@ -289,7 +289,11 @@ void add_notes(const sim::ClusterView& view, const Subject& subject, Content& co
         out.note = {phrase("skipped entry {1}", index)};
     }
     const std::string value = subject.stores ? value_of(node, key) : "";
-    if (subject.form == Form::kRing) out.value = value;
+    if (subject.form == Form::kRing) {
+      // A circle without a value would show the term.
+      const bool is_down = subject.stores && value.empty() && node.state == sim::NodeState::kDown;
+      out.value = is_down ? words::tr("down") : value;
+    }
     if (subject.form != Form::kRing && !value.empty()) out.note = {phrase("store: {1}", value)};
     if (subject.votes && !node.unknown.vote) {
       out.note = {node.vote == raft::kNoNode

@@ -36,14 +36,16 @@ if(TARGET ui_harness)
     window/step_own_test.cc
     window/trace_test.cc
     ${PROJECT_SOURCE_DIR}/tests/ui/restartable.cc
+    ${PROJECT_SOURCE_DIR}/tests/ui/same_moment.cc
     ${PROJECT_SOURCE_DIR}/tests/ui/scripted.cc
-    LIBS ui_harness GTest::gmock)
+    LIBS ui_harness pages GTest::gmock)
 endif()
 
 foreach(name core other_logs printed view)
   add_test(NAME cli.${name}
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/cli/${name}_test.py
-            $<TARGET_FILE:raftarium> ${PROJECT_SOURCE_DIR}/tests/scenarios)
+            $<TARGET_FILE:raftarium> ${PROJECT_SOURCE_DIR}/tests/scenarios
+            ${PROJECT_SOURCE_DIR}/tests/hostile)
   set_tests_properties(cli.${name} PROPERTIES ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/cli)
 endforeach()
 quick(cli.view)

@@ -7,7 +7,8 @@ raftarium_test(room_test
   LIBS explain exporter host presenting room wall)
 
 if(TARGET ui_harness)
-  raftarium_test(ui_room_test classroom_test.cc LIBS ui_harness network GTest::gmock)
+  raftarium_test(ui_room_test classroom_test.cc ${PROJECT_SOURCE_DIR}/app/front_ends/web/class_state.cc
+    LIBS ui_harness network GTest::gmock)
 endif()
 
 foreach(name ways_in lecture proxy addresses)

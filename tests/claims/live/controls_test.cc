@@ -10,6 +10,7 @@
 #include "tests/claims/live/lecturer.h"
 #include "tests/claims/runs.h"
 #include "tests/source_tree.h"
+#include "app/explaining/step/open_trace.h"
 
 namespace claims {
 namespace {
@@ -253,7 +254,7 @@ TEST_F(ClassControls, LookingKeepsTheScriptAndBackUndoesAWholeAction) {
 }
 
 TEST_F(ClassControls, ATraceHasOnlyTheButtonsForTime) {
-  ASSERT_TRUE(venue.take({{}, *explain::TraceRun::open(in_source_tree("assets/own-raft.jsonl"))}));
+  ASSERT_TRUE(venue.take({{}, *explain::open_trace(in_source_tree("assets/own-raft.jsonl"))}));
   venue.trace()->seek(0);
   EXPECT_EQ(controls.bar(context()).size() + controls.more(context()).size(), 4U);
   presenting::Stage stage;

@@ -1,7 +1,7 @@
 raftarium_test(why_claims_tests
   causes_test.cc
   why_test.cc
-  LIBS why why_claims claims)
+  LIBS why own_explaining why_claims claims)
 raftarium_test_library(why_claims
   causes.cc
   copies.cc

@@ -449,7 +449,8 @@ class Examiner {
 };
 
 TEST(WhyClaims, EveryTemplateHasOne) {
-  std::set<std::string> templates = templates_in({"app/explaining/why"});
+  std::set<std::string> templates =
+      templates_in({"app/explaining/why", "app/addons/own_raft/explaining/trace_why.cc"});
   // The errors of a question that cannot be asked are no answers.
   for (const char* error :
        {"a node", "a server", "a key", "a request, such as r3",
@@ -472,10 +473,11 @@ TEST(WhyClaims, EveryTemplateHasOne) {
   });
   EXPECT_EQ(whole_book().unclaimed(templates), "");
   // Answers quote only some obstacles. One without a claim fails when it is met.
-  EXPECT_EQ(whole_book().outdated(
-                templates_in({"app/explaining/why", "app/explaining/explain/obstacle_words.cc",
-                              "app/simulation/teller/requests.cc"})),
-            "");
+  EXPECT_EQ(
+      whole_book().outdated(templates_in(
+          {"app/explaining/why", "app/explaining/explain/obstacle_words.cc",
+           "app/simulation/teller/requests.cc", "app/addons/own_raft/explaining/trace_why.cc"})),
+      "");
 }
 
 TEST(WhyClaims, HoldInTheRunsThatOnceFailed) {

@@ -27,7 +27,7 @@ void expect_breaches(const small_cases::Group& group, const std::vector<ReplyMis
     const auto failure = tally_of_replies(group, {{mistake.right, mistake.wrong}}).failure;
     EXPECT_TRUE(failure);
     if (!failure) continue;
-    EXPECT_EQ(failure->breach.rule, mistake.rule) << why(*failure).english();
+    EXPECT_EQ(failure->breach.rule, mistake.rule) << small_cases::why(*failure).english();
     EXPECT_EQ(failure->run[failure->deciding].node(), small_cases::kN1);
     EXPECT_EQ(failure->run[failure->deciding].call, mistake.call);
   }

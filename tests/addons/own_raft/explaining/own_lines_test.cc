@@ -105,7 +105,7 @@ class OwnLinesTest : public testing::Test {
         "out/t.jsonl",
         R"({"tick":1,"node":1,"kind":"send","term":1,"type":"vote","to":2,"message":1,"source":")" +
             source + "\"}\n");
-    return finder_.latest(*explain::TraceRun::open(path("out/t.jsonl")), folder, 20);
+    return latest_source(*explain::TraceRun::open(path("out/t.jsonl")), folder, 20);
   }
 
   files::ScratchFolder scratch_ = *files::ScratchFolder::make("own lines ");
