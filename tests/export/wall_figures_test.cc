@@ -149,12 +149,22 @@ TEST_F(WallFigures, AnOmittedStepRunsUnseenAndAnOmittedQuestionShowsItsResult) {
                                     Not(HasSubstr("Nobody"))));
 }
 
+TEST_F(WallFigures, BeatsGiveWayWhereTheyNeedAMouseOrWhatWasOmitted) {
+  const auto said_in = [this](const std::string& line) {
+    Lecture lecture = lecture_of(line);
+    std::string all;
+    for (const Press& press : lecture.script().presses) all += drawn(press.sight).text() + "\n";
+    return all;
+  };
+  EXPECT_THAT(said_in("1 06-leader-in-the-minority.md"),
+              testing::AllOf(HasSubstr("Two crowns!"), Not(HasSubstr("Get y=5"))));
+  EXPECT_THAT(said_in("1 06-leader-in-the-minority.md omit 1"),
+              testing::AllOf(Not(HasSubstr("Two crowns!")), HasSubstr("Index 2 holds")));
+  EXPECT_THAT(said_in("1 10-figure-8.md"), Not(HasSubstr("slider")));
+}
+
 TEST_F(WallFigures, AFirstPressKeepsTheClientThatHasJustHeardItsAnswer) {
-  // With beats, the first press would be the write itself.
-  text =
-      *files::read_file(in_source_tree("lessons/05-how-many-can-fail.md"), lesson::kMaxLessonBytes);
-  replace("beats: yes\n", "");
-  Lecture lecture = lecture_of("1 a.md omit 1,2?");
+  Lecture lecture = lecture_of("1 05-how-many-can-fail.md omit 1,2?");
   const std::vector<picture::Client> clients = lecture.show({}).content.clients;
   ASSERT_EQ(clients.size(), 1U);
   EXPECT_EQ(clients.front().hearing, picture::Hearing::kDone);

@@ -155,6 +155,31 @@ TEST_F(Course, ASearchOpensTheStepThatAnswers) {
   EXPECT_EQ(answer_to("拜占庭"), "00.6");
 }
 
+TEST_F(Course, ASearchAnswersEachChaptersOwnQuestion) {
+  const words::LanguageScope restore(words::language());
+  for (int language = 0; language < 2; ++language) {
+    for (const char* question :
+         {"How do servers agree?", "What survives a power cut?", "What if a message is late?",
+          "How do I add a node?", "Why is Raft safe?", "Why does my test fail?"})
+      EXPECT_NE(answer_to(words::tr(question)), "none") << words::tr(question);
+    h.app().perform(action::kChinese);
+    h.frame(3);
+  }
+}
+
+TEST_F(Course, TheWayBackFromLookInsideKeepsTheScore) {
+  open_lesson(9, 2);
+  click("lesson.choice:3");
+  guide().pass_until([](const lesson::Walkthrough& walk) { return walk.finished(); });
+  h.frame(3);
+  ASSERT_EQ(walk().score().right, 1U);
+  h.app().perform(action::kLessonInside);
+  h.frame(3);
+  ASSERT_EQ(guide().lesson(), nullptr);
+  click("core.go");
+  EXPECT_EQ(walk().score().right, 1U);
+}
+
 TEST_F(Course, TheNextStartComesBackToTheBeat) {
   open_lesson(3, 4);
   click("lesson.next");

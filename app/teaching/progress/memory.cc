@@ -84,9 +84,16 @@ void Memory::remember_answer(const std::string& lesson, const QuestionPlace& que
 
 std::map<std::size_t, std::size_t> Memory::choices_so_far(const std::string& name,
                                                           const lesson::Lesson& lesson) const {
+  const auto known = learnt_.lessons.find(name);
+  if (known != learnt_.lessons.end() && known->second.finished) return {};
+  return last_choices(name, lesson);
+}
+
+std::map<std::size_t, std::size_t> Memory::last_choices(const std::string& name,
+                                                        const lesson::Lesson& lesson) const {
   std::map<std::size_t, std::size_t> choices;
   const auto known = learnt_.lessons.find(name);
-  if (known == learnt_.lessons.end() || known->second.finished) return choices;
+  if (known == learnt_.lessons.end()) return choices;
   for (const QuestionPlace& place : questions_of(lesson)) {
     const auto stored = known->second.questions.find(place.marks);
     if (stored == known->second.questions.end() || stored->second.answers.empty()) continue;

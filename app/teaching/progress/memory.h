@@ -41,8 +41,10 @@ class Memory {
   // Counts an answer to a problem of this kind, such as "elect".
   void remember_practice(std::string_view kind, std::uint64_t level, bool right);
 
-  // Returns the last option that was chosen for each question, by Predict::index. It is empty once
-  // the lesson is finished, because a learner who returns to it then starts afresh.
+  // Returns the last option that was chosen for each question, by Predict::index.
+  std::map<std::size_t, std::size_t> last_choices(const std::string& name,
+                                                  const lesson::Lesson& lesson) const;
+  // Returns none once the lesson is finished, because a learner who returns to it starts afresh.
   std::map<std::size_t, std::size_t> choices_so_far(const std::string& name,
                                                     const lesson::Lesson& lesson) const;
 

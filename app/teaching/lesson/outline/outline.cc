@@ -1,6 +1,7 @@
 #include "app/teaching/lesson/outline/outline.h"
 
 #include <algorithm>
+#include <set>
 #include <span>
 #include <utility>
 
@@ -45,14 +46,24 @@ std::size_t line_of_turn(const lesson::Part& part) {
   return question == nullptr ? 0 : question->line;
 }
 
+// True if the step's beats ask the student to do something.
+bool needs_a_mouse(const lesson::Step& step) {
+  return std::any_of(step.parts.begin(), step.parts.end(), [](const lesson::Part& part) {
+    return std::holds_alternative<lesson::Goal>(part) ||
+           std::holds_alternative<lesson::Slider>(part);
+  });
+}
+
 class Outliner {
  public:
-  Outliner(const Played& played, Presses presses) : played_(played), presses_(presses) {}
+  // `in_beats` has the steps, counted from 0, that get a press for each beat.
+  explicit Outliner(const Played& played, std::set<std::size_t> in_beats = {})
+      : played_(played), in_beats_(std::move(in_beats)) {}
 
   Outline outline() && {
     const lesson::Lesson& lesson = played_.lesson;
     for (step_ = 0; step_ < lesson.steps.size(); ++step_) {
-      if (plays_beats(step())) {
+      if (in_beats_.contains(step_)) {
         add_beats();
       } else if (!step().wall.empty()) {
         add_walls();
@@ -74,8 +85,8 @@ class Outliner {
     bool asks_later = false;
     for (auto scene = scenes_.rbegin(); scene != scenes_.rend(); ++scene) {
       asks_later = asks_later || scene->kind == SceneKind::kQuestion;
-      if (asks_later && !says_wall(lesson.steps[scene->step]) &&
-          !lesson::opens_message(scene->focus) && !lesson::opens_node(scene->focus))
+      if (asks_later && !says_wall(scene->step) && !lesson::opens_message(scene->focus) &&
+          !lesson::opens_node(scene->focus))
         scene->covers.add({lesson::Coverable::kForecast, {}});
     }
     const words::Phrase old = lesson::old_rules_words(lesson.config.rules);
@@ -86,16 +97,14 @@ class Outliner {
  private:
   const lesson::Step& step() const { return played_.lesson.steps[step_]; }
 
-  bool plays_beats(const lesson::Step& one) const {
-    return presses_ == Presses::kBeats && one.beats.size() > 1;
+  bool says_wall(std::size_t number) const {
+    return !played_.lesson.steps[number].wall.empty() && !in_beats_.contains(number);
   }
-
-  bool says_wall(const lesson::Step& one) const { return !one.wall.empty() && !plays_beats(one); }
 
   void place(Scene& scene, std::size_t part) const {
     scene.at = played_.parts[step_][part];
     const bool shows_disk =
-        scene.kind != SceneKind::kQuestion && says_wall(step()) && lesson::opens_node(scene.focus);
+        scene.kind != SceneKind::kQuestion && says_wall(step_) && lesson::opens_node(scene.focus);
     scene.covers = (shows_disk ? lesson::covers_of_opened_node : lesson::covers_at)(played_.lesson,
                                                                                     step_, part);
   }
@@ -316,7 +325,7 @@ class Outliner {
   }
 
   const Played& played_;
-  const Presses presses_;
+  const std::set<std::size_t> in_beats_;
   std::size_t step_ = 0;
   lesson::Focus focus_;
   std::vector<Scene> scenes_;
@@ -391,15 +400,13 @@ lesson::Text Scene::with_styles(const std::string& plain) const {
   return {{.text = plain}};
 }
 
-Outline outline_for_editing(const Played& played) {
-  return Outliner(played, Presses::kSteps).outline();
-}
+Outline outline_for_editing(const Played& played) { return Outliner(played).outline(); }
 
 namespace {
 
 Outline outline_without_trims(const Played& played, std::optional<std::size_t> named,
-                              Presses presses) {
-  Outline outline = Outliner(played, presses).outline();
+                              std::set<std::size_t> in_beats = {}) {
+  Outline outline = Outliner(played, std::move(in_beats)).outline();
   if (played.trimmed.empty()) return outline;
   pin_close_ups(outline.scenes, {});
   drop_trimmed_scenes(played, outline.scenes, named);
@@ -408,16 +415,22 @@ Outline outline_without_trims(const Played& played, std::optional<std::size_t> n
 
 }  // namespace
 
-Outline outline_of(const Played& played) {
-  return outline_without_trims(played, std::nullopt, Presses::kSteps);
-}
+Outline outline_of(const Played& played) { return outline_without_trims(played, std::nullopt); }
 
 Outline outline_for_class(const Played& played, std::size_t first_step,
                           const std::vector<std::size_t>& omitted,
                           const std::vector<std::size_t>& unasked, Presses presses) {
   while (lists_step(omitted, first_step)) ++first_step;
+  std::set<std::size_t> in_beats;
+  for (std::size_t i = 0; presses == Presses::kBeats && i < played.lesson.steps.size(); ++i) {
+    // Beats speak to someone who has seen all before them, and who acts. `raft wall` stands alone.
+    const lesson::Step& step = played.lesson.steps[i];
+    const bool follows_a_gap = i > 0 && (i == first_step || lists_step(omitted, i - 1));
+    const bool beats_fit = !follows_a_gap && !lists_step(unasked, i) && !needs_a_mouse(step);
+    if (step.beats.size() > 1 && (beats_fit || step.wall.empty())) in_beats.insert(i);
+  }
   Outline outline = outline_without_trims(
-      played, first_step == 0 ? std::nullopt : std::optional(first_step), presses);
+      played, first_step == 0 ? std::nullopt : std::optional(first_step), std::move(in_beats));
   pin_close_ups(outline.scenes, unasked);
   uncover_unasked(outline.scenes, unasked);
   for (std::size_t i = 1; i < outline.scenes.size(); ++i) {

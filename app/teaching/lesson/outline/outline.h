@@ -67,7 +67,7 @@ Outline outline_of(const Played& played);
 // The same with the scenes of trimmed steps, which an editor still shows.
 Outline outline_for_editing(const Played& played);
 
-// An exported page has a whole step. A projector shows the beats of a step that has some.
+// An exported page has a whole step. A projector shows its beats where they fit (docs/lessons.md).
 enum class Presses : std::uint8_t { kSteps, kBeats };
 
 // The part of it that a playlist shows. `first_step` counts from 0, and the other steps from 1.

@@ -43,9 +43,8 @@ void close_puzzle(Common& app) {
 // After Look inside, the lesson is closed, and its last step opens again.
 void return_to_lesson(Common& app) {
   if (app.part<Guide>().lesson() != nullptr) return app.part<Guide>().return_to_lesson();
-  app.files().leave([&app, path = app.state().look_at.path] {
-    return app.part<Learning>().open_at(path, SIZE_MAX);
-  });
+  app.files().leave(
+      [&app, path = app.state().look_at.path] { return app.part<Learning>().open_at_end(path); });
 }
 
 std::string why_no_way_back(Common& app) {

@@ -291,15 +291,25 @@ Status Learning::go_on() {
   };
   RAFT_TRY(name == lesson::name_of(place.lesson) ? lead(last->path, is_at_beat)
                                                  : open_at(last->path, last->step - 1));
+  recall_answers(memory_.choices_so_far(name, guide_.lesson()->walk().lesson()));
+  return ok();
+}
+
+Status Learning::open_at_end(const std::string& path) {
+  RAFT_TRY(open_at(path, SIZE_MAX));
+  recall_answers(memory_.last_choices(lesson::name_of(path), guide_.lesson()->walk().lesson()));
+  return ok();
+}
+
+void Learning::recall_answers(const std::map<std::size_t, std::size_t>& choices) {
   lesson::Walkthrough& walk = guide_.lesson()->walk();
-  walk.recall(memory_.choices_so_far(name, walk.lesson()));
+  walk.recall(choices);
   // These answers are stored already, so look() must not take them for new ones.
-  seen_.path = last->path;
+  seen_.path = guide_.lesson()->path();
   answers_.clear();
   for (const progress::QuestionPlace& question : progress::questions_of(walk.lesson())) {
     if (const auto choice = walk.answer_to(*question.predict)) answers_[question.marks] = *choice;
   }
-  return ok();
 }
 
 Status Learning::lead_to(const AskedAgain& question) {

@@ -82,6 +82,8 @@ class Learning {
   // Opens a lesson at this step, or at its very end if it has fewer steps. A step beyond those that
   // the learner has reached is only looked up: it counts as no progress.
   Status open_at(const std::string& path, std::size_t step);
+  // Opens a lesson at its summary, with the answers that the learner has given.
+  Status open_at_end(const std::string& path);
 
   // Returns the questions that are due, sorted by lesson and step.
   const std::vector<AskedAgain>& to_ask_again();
@@ -97,6 +99,9 @@ class Learning {
   Status hand_in(const std::string& path, const std::string& name) const;
 
  private:
+  // Gives the open lesson these stored answers.
+  void recall_answers(const std::map<std::size_t, std::size_t>& choices);
+
   struct Seen {  // the open lesson's state in the previous frame
     const void* steps = nullptr;
     std::string path;
