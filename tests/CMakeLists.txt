@@ -120,10 +120,14 @@ else()
   # These quick tests open a trace or start an own core, too.
   set(tests_left_out
     Following.TwoEntriesWithOneIndexAndTermHaveAWayEach
+    OwnCoreStory.*
     OwnPoint.AValueThatNothingHasSetMakesNoLesson
     Step.ATraceShowsItsLine
     StepByDecision.RightAndLeftVisitTheEventsOfTheRecord
+    TableInStep.AClickOnOneOfTwoEntriesWithOneIndexAndTermAsksAboutIt
     TableInStep.AnOwnCore*
+    TableInStep.ATraceCountsOnlyTheViolationsSoFar
+    TableInStep.NoLaterEventHasLedToAValueAndNoTooltipCoversTheAnswer
     TableInStep.WhatATraceDoesNotReportIsADash
     Window.OpenSaysWhatAWrongFileIsAndWhatItTakes)
   list(JOIN tests_left_out : tests_left_out)

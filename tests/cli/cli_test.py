@@ -10,7 +10,7 @@ import sys
 import unittest
 from unittest import mock
 
-from cli_case import LEADER_CRASH, PROGRAM, SCENARIOS, CliCase
+from cli_case import LEADER_CRASH, PROGRAM, SCENARIOS, CliCase, with_own_raft
 
 
 class CliTest(CliCase):
@@ -38,6 +38,7 @@ class CliTest(CliCase):
         self.assertEqual((bare.exit, bare.out), (0, named.out))
         self.assertNotEqual(bare.out, other.out)
 
+    @with_own_raft
     def test_examples_work(self):
         """Every example of a command that is built, in a folder that has what it names."""
         shutil.copy(LEADER_CRASH, self.path("leader_crash.scenario"))
@@ -99,6 +100,7 @@ class CliTest(CliCase):
     # The example of `lab` needs a lab and a new Go; the next test plays it with a stand-in.
     LEFT_OUT = ("bench", "recover", "interact", "fuzz", "explore", "shrink", "room", "lab")
 
+    @with_own_raft
     def test_lab_is_built_once_and_its_exit_code_is_ours(self) -> None:
         with mock.patch.dict(os.environ, PATH=os.path.dirname(self.path("go")), XDG_CACHE_HOME=self.path("a cache")):
             self.check(2, "the labs need Go", "lab", "test")
@@ -279,6 +281,7 @@ class CliTest(CliCase):
                               "--trace", paths[2])
         return result, *paths
 
+    @with_own_raft
     def test_a_violated_property(self):
         scenario = self.without_expectations("lost_disk")
         result, record, history, trace = self.run_and_keep(scenario, "--state")
@@ -297,6 +300,7 @@ class CliTest(CliCase):
         self.check(5, 'get of "x"', "check", history)
         self.assertIn("!! violated: leader-completeness", self.run_cli("run", scenario).out)
 
+    @with_own_raft
     def test_a_history_that_is_not_linearizable(self):
         scenario = self.without_expectations("stale_local_read")
         result, _, history, trace = self.run_and_keep(scenario, "--json")
@@ -306,6 +310,7 @@ class CliTest(CliCase):
         told = self.run_cli("view", "--check", trace)
         self.assertEqual((told.exit, told.err), (0, ""))
 
+    @with_own_raft
     def test_what_is_right_is_found_right(self):
         scenario = os.path.join(SCENARIOS, "workload_under_crashes.scenario")
         result, record, history, trace = self.run_and_keep(scenario, "--json")
@@ -323,6 +328,7 @@ class CliTest(CliCase):
         replayed = self.run_cli("replay", record, "--verify", "--json")
         self.assertEqual((replayed.exit, replayed.out), (0, result.out))
 
+    @with_own_raft
     def test_histories_and_traces_that_cannot_be_read(self):
         for command in (["check"], ["view", "--check"]):
             self.check(2, "No such file", *command, self.path("no"))

@@ -8,7 +8,7 @@ import sys
 import unittest
 from contextlib import closing
 
-from cli_case import SCENARIOS, CliCase
+from cli_case import SCENARIOS, CliCase, with_own_raft
 
 ROOT = os.path.abspath(os.path.join(SCENARIOS, "..", ".."))
 OLD_LEADER = os.path.join(ROOT, "assets", "examples", "old-leader.scenario")
@@ -53,6 +53,7 @@ class Explain(CliCase):
         self.assertIn("confirmed by a disk that lies at tick", text)
         self.assertNotIn("stored at", text)
 
+    @with_own_raft
     def test_a_finished_write_is_named_by_what_it_stored(self):
         scenario = self.write("vote.scenario", "set election-tick 100\nboot n1 log=1,2 term=3\nboot n2 log=1,2 term=3\nboot n3 log=1 term=3\n"
                               "network perfect\ncampaign n1\ntick 3\n")
@@ -97,6 +98,7 @@ class Explain(CliCase):
                 before.execute(statement)
             self.assertEqual(list(before.iterdump()), list(after.iterdump()))
 
+    @with_own_raft
     def test_an_own_core_stands_beside_the_reference(self):
         core = shlex.join([sys.executable, os.path.join(ROOT, "assets", "cores", "raft.py")])
         scenario = self.write("own.scenario",
@@ -107,6 +109,7 @@ class Explain(CliCase):
         self.assertFalse([rule for rule in account["rules"] if rule["source"].startswith("raft/")])
         self.assertEqual([rule["text"] for rule in account["reference"] if rule["decides"]], ["Are entries new? Then add them."])
 
+    @with_own_raft
     def test_a_trace_stands_beside_the_reference(self):
         trace = self.path("run.jsonl")
         self.assertEqual(self.run_cli("run", OLD_LEADER, "--trace", trace).exit, 0)
@@ -125,6 +128,7 @@ class Explain(CliCase):
         self.run_cli("run", self.write("own.scenario", scenario), "--core", core, "--record", self.path("x.raftrec"), "--trace", self.path("x.jsonl"))
         return self.path("x.raftrec"), self.path("x.jsonl")
 
+    @with_own_raft
     def test_a_refusal_has_the_cores_own_fields_and_leads_to_its_append(self):
         scenario = "nodes 3\nnetwork perfect\ncampaign n1\nuntil leader n1 and converged\ncut n1 n3\nput x 1\ntick 3\nheal\ntick 30\n"
         for file in self.changed_core_run(scenario, 'progress.next = max(progress.match, m["index"]) + 1', "return"):
@@ -140,6 +144,7 @@ class Explain(CliCase):
                                    r"  sent by n3 in event \d+\n  answers m\d+, the append after entry 2")
             self.assertNotRegex(text, "Not known|conflictIndex|prevLogIndex")
 
+    @with_own_raft
     def test_view_and_explain_give_a_violation_the_same_number(self):
         scenario = ("boot n1 log=1,1,1 term=2\nboot n2 log=1,2 term=2 commit=2\nboot n3 log=1,2 term=2 commit=2\n"
                     "network perfect\ncampaign n1\ntick 5\n")
@@ -155,6 +160,7 @@ class Explain(CliCase):
         self.assertEqual((account["violations"][0]["property"], account["line"], account["line_event"]), (found[1], int(found[3]), int(found[4])))
         self.assertEqual(self.account(trace, "--hits", "violation")["hits"][0]["event"], int(found[2]))
 
+    @with_own_raft
     def test_a_stop_that_a_trace_cannot_show_is_not_reported(self):
         trace = os.path.join(ROOT, "assets", "own-raft.jsonl")
         result = self.run_cli("explain", trace, "--hits", "snapshot")

@@ -14,7 +14,7 @@ import sys
 import unittest
 import zlib
 
-from cli_case import LEADER_CRASH, PROGRAM, CliCase
+from cli_case import LEADER_CRASH, PROGRAM, CliCase, has_addon
 
 HOSTILE = sys.argv[3]
 PREAMBLE = b"\x89RAFTREC" + struct.pack("<I", 1)
@@ -64,6 +64,8 @@ class HostileTest(CliCase):
         self.assertEqual(sorted(found), sorted(expected))
         for kind in COMMANDS:
             self.assertGreaterEqual(sum(name.startswith(kind) for name in expected), 10, kind)
+        if not has_addon("own_raft"):  # it reads the histories and traces
+            expected = {name: result for name, result in expected.items() if name.startswith("scenario")}
         for name, (exit_code, sentence) in expected.items():
             with self.subTest(name):
                 command = COMMANDS[name.split("/", maxsplit=1)[0]]

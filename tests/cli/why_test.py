@@ -9,7 +9,7 @@ import sys
 import time
 import unittest
 
-from cli_case import PROGRAM, SCENARIOS, CliCase
+from cli_case import PROGRAM, SCENARIOS, CliCase, with_own_raft
 
 ROOT = os.path.abspath(os.path.join(SCENARIOS, "..", ".."))
 with open(os.path.join(ROOT, "docs", "why.md"), encoding="utf-8") as page:
@@ -72,6 +72,7 @@ class Why(CliCase):
         self.ask(booted, "no leader", "--out", self.path("way.scenario"))
         self.passes("way.scenario", "expect leader any")
 
+    @with_own_raft
     def test_an_own_core_is_searched_only_with_its_command(self):
         core = shlex.join([os.path.realpath(sys.executable), "-S", os.path.join(ROOT, "assets", "cores", "raft.py")])
         recording = self.path("own.raftrec")
@@ -84,6 +85,7 @@ class Why(CliCase):
         self.assertIs(answer["can_happen"], True)
         self.assertEqual(self.run_cli("run", self.path("way.scenario"), "--core", core).exit, 0)
 
+    @with_own_raft
     def test_a_second_vote_is_named_once(self):
         self.assertEqual(self.run_cli("example", "own-raft.jsonl", self.path("own-raft.jsonl")).exit, 0)
         found = self.ask(self.path("own-raft.jsonl"), "vote n3")
@@ -91,6 +93,7 @@ class Why(CliCase):
         self.assertIn("violated vote-once", found["answer"])
         self.assertEqual(found["difference"]["name"], "second-vote")
 
+    @with_own_raft
     def test_a_trace_keeps_its_names_and_says_what_it_lacks(self):
         trace = self.write("lab.jsonl", '{"tick":0,"node":0,"kind":"start","term":0,"role":"follower","first_server":0}\n'
                            '{"tick":0,"node":1,"kind":"start","term":0,"role":"follower"}\n'
@@ -145,6 +148,7 @@ class Why(CliCase):
         self.assertEqual(self.ask(booted, "violated", "--out", self.path("short.scenario"))["needs"], ["campaign n1", *STALE_NEEDS[2:]])
         self.passes("short.scenario", "expect violation linearizability")
 
+    @with_own_raft
     def test_the_search_runs_an_own_core_only_if_it_is_given(self):
         core = shlex.join([os.path.realpath(sys.executable), "-S", os.path.join(ROOT, "assets", "cores", "raft.py")])
         recording, short = self.path("a.raftrec"), self.path("short.scenario")
@@ -169,6 +173,7 @@ class Why(CliCase):
         self.assertIn("stopped early, so fewer commands may be enough", answer["answer"])
         self.assertEqual(self.run_cli("run", short, "--core", core).exit, 0)
 
+    @with_own_raft
     def test_a_trace_names_its_violation_and_no_cause(self):
         trace = self.write("two.jsonl", "".join(f'{{"tick":{n},"node":{n},"kind":"role","term":1,"role":"leader"}}\n' for n in (1, 2)))
         answer = self.ask(trace, "violated")

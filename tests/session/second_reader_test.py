@@ -39,6 +39,8 @@ except read_recording.Damaged:
 print(f"{len(commands)} commands, {len(lines)} lines")
 
 # A run of a program of one's own, whose answers are in the file.
+if b"needs the add-on own_raft" in subprocess.run([program, "--help"], capture_output=True, check=True).stdout:
+    sys.exit()
 core = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "assets", "cores", "raft.py")
 with tempfile.TemporaryDirectory() as folder:
     path, short = os.path.join(folder, "own.raftrec"), os.path.join(folder, "short.scenario")

@@ -77,10 +77,10 @@ def make_a_lesson(window):
 
 def go_to_a_beat(window):
     window.click("welcome.learn")
-    start = window.wait_for("the lesson", lambda dump: "lesson.next" in dump["widgets"])["state"]["event"]
-    while window.state()["event"] == start:
+    for _ in range(2):  # the third beat is a task, where Next is disabled
         window.click("lesson.next")
-        time.sleep(4)  # the button is disabled during the beat's movement
+        time.sleep(2)
+    window.wait_for("the task", lambda dump: not dump["widgets"]["lesson.next"][4])
     window.wait_for_rest()
     window.beat = window.dump()
     window.process.terminate()
@@ -89,7 +89,7 @@ def go_to_a_beat(window):
 
 def find_the_beat(window, before):
     dump = window.wait_for("the lesson", lambda dump: "lesson.next" in dump["widgets"])
-    window.wait_for("the same moment", lambda dump: dump["state"]["event"] == before["state"]["event"] > 0)
+    window.wait_for("the same beat", lambda dump: dump["widgets"].get("lesson.next") == before["widgets"]["lesson.next"])
     if "dialog.yes" in dump["widgets"]:
         raise Failure("it asks about recovery")
 
