@@ -86,8 +86,9 @@ MAY_SEE = {PATH[name]: {PATH[other] for other in others} for name, others in SEE
 
 # Each folder of an add-on sees these folders of the program, and the earlier folders of its own add-on. Nothing else sees an add-on.
 ADDONS = {
-    "own_raft": {"process": (*CLUSTER, "words"), "small_cases": (*CLUSTER, "words"), "core_check": SESSION, "trace_checks": SEES["checks"] + ("checks",),
-                 "readers": (*TELLER, "checks", "readers", "file_kinds"), "trace_run": EXPLAIN, "explaining": (*EXPLAIN, "drawn", "why", "step", "script"),
+    "own_raft": {"process": (*CLUSTER, "words"), "small_cases": (*CLUSTER, "words"), "core_check": SESSION,
+                 "trace_checks": SEES["checks"] + ("checks",), "readers": (*TELLER, "checks", "readers", "file_kinds"),
+                 "trace_run": EXPLAIN, "explaining": (*EXPLAIN, "drawn", "why", "step", "script"),
                  "window": WINDOW, "cli": (*SEES["cli"], "cli")},
     "room": {"room": ("raft", "characters", "files"), **dict.fromkeys(("host", "wall", "network"), (*PRESENTING, "export")),
              "desk": (*PRESENTING, "export", "pages"), "window": WINDOW, "cli": (*SEES["cli"], "cli"), "web": (*SEES["cli"], "cli")},
@@ -226,7 +227,8 @@ def check(root):
         for number, line in enumerate(code_only(read(root, path)).split("\n"), 1):
             if SCENE_INPUT.search(line) and path.startswith("app/") and path != "app/presenting/for_desk/logs.cc":
                 problems.append(Problem(path, number, "draw ring and logs with app/presenting/pictures.h"))
-            if OWN_TO_FEATURES.search(line) and not is_in(path, (PATH["window"] + "/features", PATH["window"] + "/shell", "app/addons", "app/absent")):
+            features = (PATH["window"] + "/features", PATH["window"] + "/shell", "app/addons", "app/absent")
+            if OWN_TO_FEATURES.search(line) and not is_in(path, features):
                 problems.append(Problem(path, number, "this belongs into the folder of a feature"))
             match = INCLUDE.match(line)
             if not match:

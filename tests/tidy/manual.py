@@ -78,7 +78,8 @@ class Window:
 
 
 def command_line(root: Path) -> CommandLine:
-    text = "".join(read(root, path) for path in (COMMANDS, *(path for path in files(root, ".cc", below=("app/addons",)) if path.endswith("/cli/commands.cc"))))
+    of_addons = [path for path in files(root, ".cc", below=("app/addons",)) if path.endswith("/cli/commands.cc")]
+    text = "".join(read(root, path) for path in (COMMANDS, *of_addons))
     lists = {name: set(OPTION.findall(body)) for name, body in OPTION_LIST.findall(text)}
     return CommandLine({name: set().union(*(lists.get(word, set()) for word in re.findall(r"\bk\w+", rest)))
                         for name, rest in COMMAND.findall(text)},

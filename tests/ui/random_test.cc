@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "app/explaining/explain/trace.h"
 #include "app/addons/room/window/classroom.h"
 #include "app/addons/room/window/panels.h"
 #include "app/checking/drawn/reader.h"
 #include "app/checking/drawn/starts.h"
+#include "app/explaining/explain/trace.h"
 #include "app/front_ends/window/features/draw_logs/actions.h"
 #include "app/front_ends/window/features/draw_logs/setting_up.h"
 #include "app/front_ends/window/features/lectures/acting.h"

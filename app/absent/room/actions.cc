@@ -30,7 +30,7 @@ std::unique_ptr<Phones> make_phones(Common& /*app*/, Lecture& /*lecture*/) {
   return std::make_unique<NoPhones>();
 }
 
-extern const FeatureInfo kRoomFeature{
+extern constexpr FeatureInfo kRoomFeature{
     [] { return std::span<const ActionInfo>(kAbsentRoomActions); },
     {},
     [](Common& /*app*/) { return std::make_unique<Feature>(); }};

@@ -60,7 +60,8 @@ def template_of(root: Path, catalog: str, work: Path) -> Path:
     else:
         parts = [extract("addon.pot", sources_in(root, str(Path(catalog).parent)), f"--exclude-file={MAIN}")]
     unmarked = run(root, ["msggrep", "--force-po", "--extracted-comment", "-F", "-e", UNMARKED, catalog])
-    (work / "unmarked.pot").write_text(run(root, ["msgfilter", "--force-po", "--keep-header", "sed", "d"], unmarked) if "\n\n" in unmarked else "", encoding="utf-8")
+    untranslated = run(root, ["msgfilter", "--force-po", "--keep-header", "sed", "d"], unmarked) if "\n\n" in unmarked else ""
+    (work / "unmarked.pot").write_text(untranslated, encoding="utf-8")
     template = work / "template.pot"
     template.write_text(run(root, ["msgcat", "--force-po", "--use-first", *parts, str(work / "unmarked.pot")]), encoding="utf-8")
     return template

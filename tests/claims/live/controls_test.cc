@@ -5,12 +5,12 @@
 #include <iostream>
 #include <memory>
 
+#include "app/explaining/step/open_trace.h"
 #include "app/pictures/class_picture/description.h"
 #include "app/presenting/live/wall_names.h"
 #include "tests/claims/live/lecturer.h"
 #include "tests/claims/runs.h"
 #include "tests/source_tree.h"
-#include "app/explaining/step/open_trace.h"
 
 namespace claims {
 namespace {

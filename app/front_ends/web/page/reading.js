@@ -57,8 +57,10 @@ const readLive = () => {
   const [arrival] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
   if (arrival?.type === 'navigate') followLinkedStep();
   // On a tall screen, the reader finishes before the last section reaches the line.
+  let wasThereTooEarly = scrollY > 0;
   new IntersectionObserver((seen) => {
-    if (seen.some((one) => one.isIntersecting)) act('finish');
+    if (seen.some((one) => one.isIntersecting) && !wasThereTooEarly) act('finish');
+    wasThereTooEarly = false;
   }).observe(all('article footer')[0]);
 };
 

@@ -62,7 +62,8 @@ class Leases(LogCase):
     def test_why_knows_that_a_request_was_ignored(self):
         log = "[logterm: 7, index: 41]"
         lines = journal([*election(A, B, 7), (C, f"{C} became follower at term 7"), (C, f"{C} became candidate at term 8"),
-                         (B, f"{B} [logterm: 7, index: 41, vote: {A}] ignored MsgVote from {C} {log} at term 7: lease is not expired (remaining ticks: 6)")])
+                         (B, f"{B} [logterm: 7, index: 41, vote: {A}] ignored MsgVote from {C} {log} at term 7: "
+                             "lease is not expired (remaining ticks: 6)")])
         self.judge(0, lines)
         trace = self.path("lease.jsonl")
         self.run_cli("view", "--rules", "etcd", self.write("lease.log", "\n".join(lines) + "\n"), "--out", trace)
