@@ -5,6 +5,7 @@
 #include "app/explaining/why/bearing.h"
 #include "app/explaining/why/breaches.h"
 #include "app/simulation/checks/earlier_faults.h"
+#include "app/simulation/decisions/record.h"
 
 namespace why {
 namespace {
