@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Iterator
 
 # A commit of main that the linters have passed, so its lines need no second look. Move it forward when linting gets slow.
-BASE = "92d4cb8c419e99388ecbd1d9276305eef53b8d62"
+BASE = "5edd93c5222de9c8b2fec82b0f3330b4241102e5"
 CODE = ("*.cc", "*.h", "*.py", "*.js", "scripts/*")
 LETTERS_OF_A_MOVE = 20
 
