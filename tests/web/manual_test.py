@@ -53,15 +53,15 @@ class Reader(Visit):
             self.user.wait("[...document.querySelectorAll('.md-search-result h1 mark')].some((one) => one.textContent.startsWith('6'))")
             self.assertIn("Exit codes", self.user.get("document.querySelector('.md-search-result__item').innerText"))
             self.assertEqual(self.user.get("performance.getEntriesByType('resource').filter((one) => !one.name.startsWith(location.origin))"), [])
-            self.tap(".md-search-result__link[href$='#exit-codes']")
-            self.user.wait("location.pathname.endsWith('formats.html')")
+            self.tap(".md-search-result__link[href*='reference.html'][href$='#exit-codes']")
+            self.user.wait("location.pathname.endsWith('reference.html')")
 
     def test_it_has_the_font_logo_and_menu_of_the_lessons(self):
         look = """[[...document.querySelectorAll('.bar nav a')].map((one) => [one.textContent, one.href, getComputedStyle(one).fontSize]),
                    document.querySelector('.bar .home use').getBBox().width, getComputedStyle(document.querySelector('h1')).fontFamily]"""
         self.visit(LESSON, "mouse", (1440, 900))
         of_lesson = self.user.get(look)
-        for page in ("index.html", "source/index.html"):
+        for page in ("index.html", "source/CHANGELOG.html"):
             self.user.browser.call("navigate", {"url": f"{SERVER}/manual/{page}"})
             self.user.wait("[...document.fonts].some((one) => one.family.includes('Inter') && one.status === 'loaded')")
             self.assertEqual(self.user.get(look), of_lesson)

@@ -194,8 +194,9 @@ class InChromium(unittest.TestCase):
             phone.picture("door")
             phone.tap("form button")
             phone.reads(text)
-        for order in ("scene 1", "next"):
-            room.order(order)
+        room.order("scene 1")
+        # The step's beats come before its question.
+        until(lambda: phone.get("document.querySelector('fieldset:enabled input') !== null") or (room.order("next"), time.sleep(2))[1])
         phone.vote(0)
         self.assertLessEqual(phone.get("document.documentElement.scrollHeight"), 664)
         self.assert_accessible(phone)
