@@ -89,6 +89,18 @@ TEST_F(Course, HasEachShippedLessonAndPuzzleOnce) {
   }
 }
 
+TEST_F(Course, AFinishedLessonOpensAtAnyStep) {
+  open_lesson(1);
+  EXPECT_FALSE(h.enabled("lesson.step:5"));
+  guide().pass_until([](const lesson::Walkthrough& walk) { return walk.finished(); });
+  h.frame(3);
+  open_lesson(1);
+  ASSERT_EQ(walk().reached_step(), 0U);
+  click("lesson.step:5");
+  EXPECT_EQ(walk().step(), 4U);
+  EXPECT_EQ(walk().shown_beat().first, 0U);
+}
+
 TEST_F(Course, EachExitOfEachLessonLeadsThereOrHasAWayBack) {
   const std::vector<lesson::Station> all = stations(false);
   for (const lesson::Station& one : all) {
@@ -144,6 +156,7 @@ TEST_F(Course, ASearchOpensTheStepThatAnswers) {
   EXPECT_EQ(answer_to("Can there be two leaders?"), "06.2");
   EXPECT_EQ(answer_to("how does the leader get elected"), "01.4");
   EXPECT_EQ(answer_to("what is a quorum"), "00.4");
+  EXPECT_EQ(answer_to("Why is Raft safe?").substr(0, 2), "27");
   EXPECT_THAT(h.app().part<Learning>().memory().learnt().lessons, testing::IsEmpty())
       << "to look something up is no progress";
   EXPECT_EQ(answer_to("how do I bake bread"), "none");

@@ -14,6 +14,7 @@
 namespace presenting {
 namespace {
 
+using decisions::AnyRule;
 using decisions::Outcome;
 using picture::MessageCheck;
 using step::SeenRule;
@@ -118,8 +119,11 @@ std::string add_verdict(step::Delivery& delivery, const VerdictSetting& setting,
   const auto named = [&setting](const std::string& text) {
     return lesson::with_names(text, setting.names);
   };
-  bool fails = false;
+  bool fails = false, has_taken_term = false;
   for (const SeenRule& rule : delivery.rules()) {
+    // The receiver has the message's term by then, so this check would name a second term for it.
+    if (rule.info->rule == AnyRule(raft::Rule::kOlderTerm) && has_taken_term) continue;
+    if (rule.info->rule == AnyRule(raft::Rule::kHigherTerm)) has_taken_term = rule.answer;
     if (rule.mistake && setting.names_mistakes)
       add_check({step::mistake_words(*rule.mistake).text(), MessageCheck::Sign::kMistake}, out);
     if (rule.info->listing >= step::RuleListing::kIfYes && !rule.answer) continue;

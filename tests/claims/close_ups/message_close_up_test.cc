@@ -276,10 +276,7 @@ class RealArrival final : public sim::FactSink {
         {"A delivery by hand would still reach n#.",
          [this](Numbers) { return was().state == NodeState::kUp; }},
         {"The message has term #. n# has term #.",
-         [this](Numbers n) {
-           return n[0] == flight_.term.value &&
-                  (n[2] == was().term.value || (n[2] == n[0] && was().term.value < n[0]));
-         }},
+         [this](Numbers n) { return n[0] == flight_.term.value && n[2] == was().term.value; }},
         {"n#'s timer was reset # ticks ago, and the election timeout is #.",
          [this](Numbers n) {
            return was().options.check_quorum && n[1] == was().timer->elapsed && n[1] < n[2];

@@ -516,7 +516,8 @@ void Guide::answer(std::size_t choice) {
 void Guide::go_to_step(std::size_t step) {
   if (lesson() == nullptr) return;
   picture_.arrive();
-  after(lesson()->walk().go_to(session_, step));
+  after(lesson()->walk().go_to(session_, std::min(step, lesson()->walk().reached_step())));
+  pass_to(step);
 }
 
 }  // namespace ui

@@ -175,6 +175,11 @@ LessonStanding Learning::standing(const std::string& path) {
   return out;
 }
 
+bool Learning::has_finished(const std::string& path) const {
+  const auto found = memory_.learnt().lessons.find(lesson::name_of(path));
+  return found != memory_.learnt().lessons.end() && found->second.finished;
+}
+
 std::vector<NextLesson> Learning::own_lessons() {
   std::vector<NextLesson> all;
   for (const auto& [name, lesson] : memory_.learnt().lessons) {

@@ -66,6 +66,7 @@ class Learning {
   void follow();
 
   LessonStanding standing(const std::string& path);
+  bool has_finished(const std::string& path) const;
   // Returns the lessons from other files that the learner has begun or finished.
   std::vector<NextLesson> own_lessons();
   // Returns the most recent lesson that was started but not finished.

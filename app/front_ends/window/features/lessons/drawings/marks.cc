@@ -55,28 +55,30 @@ Piece beat_dots(const lesson::Walkthrough& walk) {
   return piece::picture({apart * static_cast<float>(beats.size()), 32}, paint);
 }
 
-Piece lesson_steps(const lesson::Walkthrough& walk, std::function<void(std::size_t)> go_to) {
-  return piece::strip(8, [&walk, go_to = std::move(go_to)](Surface& s, const Box& row) {
-    const scene::Theme& t = s.t();
-    const std::size_t count = walk.lesson().steps.size();
-    if (step_bar(row, 0, count).w < 3) {
-      Box bar = step_bar(row, 0, 1);
-      s.list().rect(bar, 2, {.fill = t.divider});
-      bar.w *= static_cast<float>(walk.step() + 1) / static_cast<float>(count);
-      return s.list().rect(bar, 2, {.fill = t.accent});
-    }
-    for (std::size_t i = 0; i < count; ++i) {
-      Box bar = step_bar(row, i, count);
-      const bool reached = i <= walk.reached_step(), here = i == walk.step();
-      const std::string name = "lesson.step:" + std::to_string(i + 1);
-      const Touch touch = s.touch(name, {bar.x, bar.y - 8, bar.w, 20}, reached, false);
-      s.tip(name, touch, {reached ? walk.lesson().steps[i].title : tr("not reached yet")});
-      if (here || (touch.hovered && reached)) bar = {bar.x, bar.y - 1, bar.w, bar.h + 2};
-      const scene::Color ahead = reached ? t.control : t.divider;
-      s.list().rect(bar, bar.h / 2, {.fill = i <= walk.step() ? t.accent : ahead});
-      if (touch.clicked && !here) go_to(i);
-    }
-  });
+Piece lesson_steps(const lesson::Walkthrough& walk, bool has_finished,
+                   std::function<void(std::size_t)> go_to) {
+  return piece::strip(
+      8, [&walk, has_finished, go_to = std::move(go_to)](Surface& s, const Box& row) {
+        const scene::Theme& t = s.t();
+        const std::size_t count = walk.lesson().steps.size();
+        if (step_bar(row, 0, count).w < 3) {
+          Box bar = step_bar(row, 0, 1);
+          s.list().rect(bar, 2, {.fill = t.divider});
+          bar.w *= static_cast<float>(walk.step() + 1) / static_cast<float>(count);
+          return s.list().rect(bar, 2, {.fill = t.accent});
+        }
+        for (std::size_t i = 0; i < count; ++i) {
+          Box bar = step_bar(row, i, count);
+          const bool reached = has_finished || i <= walk.reached_step(), here = i == walk.step();
+          const std::string name = "lesson.step:" + std::to_string(i + 1);
+          const Touch touch = s.touch(name, {bar.x, bar.y - 8, bar.w, 20}, reached, false);
+          s.tip(name, touch, {reached ? walk.lesson().steps[i].title : tr("not reached yet")});
+          if (here || (touch.hovered && reached)) bar = {bar.x, bar.y - 1, bar.w, bar.h + 2};
+          const scene::Color ahead = reached ? t.control : t.divider;
+          s.list().rect(bar, bar.h / 2, {.fill = i <= walk.step() ? t.accent : ahead});
+          if (touch.clicked && !here) go_to(i);
+        }
+      });
 }
 
 Piece puzzle_steps(std::uint64_t made, std::uint64_t fewest) {

@@ -13,8 +13,10 @@ namespace ui::drawing {
 Piece course_button(std::string label);
 // A dot for each beat of the shown step.
 Piece beat_dots(const lesson::Walkthrough& walk);
-// A bar for each step. A click on a step that the learner has reached calls `go_to`.
-Piece lesson_steps(const lesson::Walkthrough& walk, std::function<void(std::size_t)> go_to);
+// A bar for each step. A click on a step that the learner has reached calls `go_to`. All steps
+// count as reached if the learner `has_finished` the lesson before.
+Piece lesson_steps(const lesson::Walkthrough& walk, bool has_finished,
+                   std::function<void(std::size_t)> go_to);
 // A bar for each move of the shortest solution, plus a red bar for each extra move the player made.
 Piece puzzle_steps(std::uint64_t made, std::uint64_t fewest);
 

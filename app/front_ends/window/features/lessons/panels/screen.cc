@@ -5,6 +5,7 @@
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/lessons/actions.h"
 #include "app/front_ends/window/features/lessons/drawings/marks.h"
+#include "app/front_ends/window/features/lessons/learning.h"
 #include "app/front_ends/window/features/lessons/panels/guide_pane.h"
 #include "app/front_ends/window/features/lessons/panels/lessons.h"
 #include "app/front_ends/window/features/lessons/requests.h"
@@ -36,13 +37,13 @@ GuideHead guide_head(PanelContext& c) {
             action::kPuzzleClose};
   }
   const lesson::Walkthrough& walk = c.lesson->walk();
-  return {
-      c.lesson->number(),
-      walk.lesson().title,
-      tr("step {1} of {2}", walk.step() + 1, walk.lesson().steps.size()),
-      c.lesson->is_on_trial() ? "" : tr("Your step and your answers are kept."),
-      drawing::lesson_steps(walk, [&c](std::size_t step) { c.out.emplace_back(GoToStep{step}); }),
-      action::kLessonClose};
+  return {c.lesson->number(),
+          walk.lesson().title,
+          tr("step {1} of {2}", walk.step() + 1, walk.lesson().steps.size()),
+          c.lesson->is_on_trial() ? "" : tr("Your step and your answers are kept."),
+          drawing::lesson_steps(walk, c.part<Learning>().has_finished(c.lesson->path()),
+                                [&c](std::size_t step) { c.out.emplace_back(GoToStep{step}); }),
+          action::kLessonClose};
 }
 
 // Esc does not do what the cross does, because one press too many would end a lesson.
