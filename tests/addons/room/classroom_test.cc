@@ -205,6 +205,15 @@ TEST_F(RoomInWindow, AClassVotesTwiceAndTheTalliesAreSavedAfterTheRoomHasClosed)
   EXPECT_NE(csv->find(R"(B,"n3 loses patience alone",yes,3,8)"), std::string::npos) << *csv;
 }
 
+TEST_F(RoomInWindow, TheEndOfALectureSaysThatTheRoomStaysOpen) {
+  open_lecture();
+  connect("127.0.0.1:0");
+  h.app().perform(action::kEndLecture);
+  h.frame(3);
+  EXPECT_NE(h.app().part<Classroom>().host(), nullptr);
+  EXPECT_TRUE(h.state().notice.starts_with("The room stays open")) << h.state().notice;
+}
+
 TEST_F(RoomInWindow, GremlinsInALessonLeaveItsNextStepsAsTheyWere) {
   ASSERT_TRUE(h.app().open_file(in_source_tree("tests/addons/room/two-questions.md")));
   connect("127.0.0.1:0");

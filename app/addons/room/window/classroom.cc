@@ -49,6 +49,10 @@ void Classroom::close() {
 void Classroom::play(double seconds) {
   played_ = false;
   if (host_ == nullptr || session_.seeking()) return;
+  // The room outlives the lecture, because students may still fetch a run. Watch does not show it.
+  const bool presents = class_has_picture(state_) || state_.shown.has(Show::kNotes);
+  if (std::exchange(presented_, presents) && !presents)
+    state_.notice = tr("The room stays open. You can close it under Lesson > Open a room…");
   played_ = host_->play(session_, playback_.runs(), seconds);
   follow_host();
   if (LessonRun* run = guide_.lesson(); run != nullptr && plays()) run->away = true;

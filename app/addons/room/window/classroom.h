@@ -76,6 +76,7 @@ class Classroom final : public Phones {
   std::string home_told_;      // the last notice about a run to take home
   std::uint64_t detours_ = 0;  // Host::detours() at the last look
   bool played_ = false;
+  bool presented_ = false;  // a class or a lecturer had a screen in the last frame
 };
 
 }  // namespace ui
