@@ -517,7 +517,8 @@ TEST_F(DecidingMoment, TheSheetWaitsUntilAHiddenMistakeIsRevealed) {
 }
 
 TEST_F(DecidingMoment, ASlideShowsItsWordsOnlyAfterItsRunUp) {
-  open_playlist("lecture");
+  // In the first lecture, a beat has played each run-up before its question comes.
+  open_playlist("fault-tolerance");
   std::size_t run_ups = 0;
   while (lecture->upcoming().sight != nullptr) {
     ASSERT_TRUE(lecture->next(true));
