@@ -6,6 +6,7 @@
 
 #include <array>
 #include <cstdio>
+#include <optional>
 #include <string>
 #include <unordered_map>
 #include <vector>
@@ -42,13 +43,20 @@ void free_library(void* library) { FT_Done_FreeType(static_cast<FT_Library>(libr
 struct FontSet::Faces {
   std::array<FT_Face, kAllFaces> ft{};
   std::array<cairo_font_face_t*, kAllFaces> cairo{};
-  mutable std::array<std::unordered_map<char32_t, Glyph>, kAllFaces> known;
+  // A page measures the same few letters for each event of a run, so those need no hashing.
+  mutable std::array<std::array<std::optional<Glyph>, 128>, kAllFaces> ascii;
+  mutable std::array<std::unordered_map<char32_t, std::optional<Glyph>>, kAllFaces> others;
   std::string not_installed;  // the packages of the optional fonts that are missing
 
   const Glyph& glyph(std::size_t face, char32_t character) const {
-    const auto [place, fresh] = known[face].try_emplace(character);
-    Glyph& out = place->second;
-    if (!fresh) return out;
+    std::optional<Glyph>& known =
+        character < ascii[face].size() ? ascii[face][character] : others[face][character];
+    if (!known) known = read_glyph(face, character);
+    return *known;
+  }
+
+  Glyph read_glyph(std::size_t face, char32_t character) const {
+    Glyph out;
     for (const auto& [where, what] : {std::pair{face, character},
                                       {kWideIndex, character},
                                       {kSignsIndex, character},

@@ -355,6 +355,21 @@ TEST(StoryOffer, ALongRunSaysWhatItsSlidesLeaveOut) {
   EXPECT_NE(chosen.notes().find("the ticks 1592 to 3050"), std::string::npos);
 }
 
+TEST(StoryOffer, ALatePointOfABusyRunTakesFewReplays) {
+  std::string scenario = "clients 2\n";
+  for (int round = 0; round < 6; ++round)
+    scenario +=
+        "tick 50\ncrash leader\ntick 60\nrestart all\ntick 50\npartition {n2 n5}\ntick 60\nheal\n";
+  const session::Session run = offered_run(scenario + "tick 60\n");
+  const Chosen chosen(run, PointKind::kTwoLeaders);
+  constexpr std::uint64_t kEventsOfASlice = 32;
+  std::uint64_t slices = 0;
+  while (!chosen.offer->go_on([] { return false; })) ++slices;
+  EXPECT_TRUE(chosen.card().complete);
+  EXPECT_LE(chosen.lines().size(), 3U);
+  EXPECT_LT(slices * kEventsOfASlice / run.position().events, 21U) << "replays";
+}
+
 TEST(StoryOffer, ARunThatIsTooLongIsRefusedAtOnce) {
   session::Recording recording = offered_run("").recording();
   recording.main.end->at.events = 150'001;

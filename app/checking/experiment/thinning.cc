@@ -133,8 +133,8 @@ Places given_together(const Steps& steps, std::size_t place) {
 Steps tail_from(const Steps& steps, std::size_t first) {
   std::set<std::size_t> gone;
   for (std::size_t i = 0; steps[i].given.at < steps[first].given.at; ++i) {
-    if (!sim::is_one_of<sim::SetOption, sim::SetMistake, sim::SetNetwork, sim::Change>(
-            steps[i].command))
+    if (!sim::is_one_of<sim::SetOption, sim::SetMistake, sim::SetNetwork, sim::Change,
+                        sim::Workload>(steps[i].command))
       gone.insert(i);
   }
   return without_places(steps, gone);

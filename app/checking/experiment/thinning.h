@@ -74,7 +74,7 @@ std::vector<std::size_t> faults_repaired_by(const Steps& steps, std::size_t plac
 // Of the commands of one moment, the requests are one act, the repairs another, and the rest a
 // third. A fault that is undone in the same moment belongs to none.
 std::vector<std::size_t> given_together(const Steps& steps, std::size_t place);
-// Returns the list from `first` on, with the earlier settings and changes of members.
+// Returns the list from `first` on, with the earlier settings, busy clients and changes of members.
 Steps tail_from(const Steps& steps, std::size_t first);
 // Returns the list without the step at `place` and its repair. Of a crash that loses the disk, it
 // takes only the loss.

@@ -18,8 +18,10 @@ constexpr std::uint64_t kTimingRounds = 3;
 // Without an earlier request, a client may ask a node that is down, and wait for its timeout.
 constexpr sim::Duration kPointLeeway = sim::ticks(50);
 
-// A run with more commands than twice this is long.
-constexpr std::size_t kShortestTail = 8;
+// A run with more commands than this is long.
+constexpr std::size_t kCommandsOfShortRun = 16;
+// A short tail has few elections, so its replay is the easiest to steer.
+constexpr std::size_t kShortestTail = 2;
 
 }  // namespace
 
@@ -30,8 +32,9 @@ Shortening::Shortening(const session::Recording& recording, std::vector<Point> p
       thinning_({}, experiment::ThinningPlan::kThorough),
       seed_(recording.config.seed) {
   const session::Line line(recording, recording.active);
-  const bool is_long = line.commands() > 2 * kShortestTail &&
-                       line.command(2 * kShortestTail).at.events < last_to_end(points_).ends.events;
+  const bool is_long =
+      line.commands() > kCommandsOfShortRun &&
+      line.command(kCommandsOfShortRun).at.events < last_to_end(points_).ends.events;
   begin_search(is_long ? Stage::kWholeRun : Stage::kSearch);
 }
 
