@@ -2,7 +2,7 @@
 
 import re
 import unittest
-from urllib.parse import unquote, urlsplit
+from urllib.parse import quote, unquote, urlsplit
 
 from hosting import PAGES, PICTURES, SERVER
 from pages_test import LESSON, Visit
@@ -73,6 +73,14 @@ class Reader(Visit):
         self.user.browser.call("navigate", {"url": f"{SERVER}/manual/index.html?q=projectors"})
         self.user.wait("document.querySelector('.md-search-result__item')?.innerText.includes('At the projector')")
         self.assertNotIn("Missing", self.user.get("document.querySelector('.md-search-result__item').innerText"))
+
+    def test_the_search_finds_options_positions_endings_and_chinese(self):
+        self.visit(LESSON, "mouse", (1440, 900))
+        for word in ("--html", "tick:20", ".raftrec", "快照"):
+            with self.subTest(word):
+                self.user.browser.call("navigate", {"url": f"{SERVER}/manual/index.html?q={quote(word)}"})
+                self.user.wait("/^(No|[0-9]+) matching/.test(document.querySelector('.md-search-result__meta').textContent)")
+                self.assertIn(word, self.user.get("document.querySelector('.md-search-result__list').textContent"))
 
     def test_no_page_is_wider_than_a_phone(self):
         self.visit(LESSON, "touch", (390, 664))
