@@ -292,8 +292,10 @@ TEST(StoryOffer, ALeaseAndOneCutLinkHaveTheirCards) {
 
 TEST(StoryOffer, FigureEightStopsWhereAMajorityHasTheEntry) {
   const Chosen chosen(fault_run("figure-8"), PointKind::kLostMajorityEntry);
-  EXPECT_TRUE(tells(chosen.card(), {"## n3 has written entry 2 (x=2) to its disk",
-                                    "Is it committed?", "[x] No, not yet", "crash n1"}));
+  EXPECT_TRUE(
+      tells(chosen.card(),
+            {"## n3 has written entry 2 (x=2) to its disk", "Is it committed?", "[x] No, not yet",
+             "crash n1", "n5 is told to start an election. This happens once more. What does"}));
 }
 
 TEST(StoryOffer, AProblemAndItsCureMakeOneDeckWithAllCutsOfOneMoment) {

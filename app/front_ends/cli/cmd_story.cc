@@ -157,7 +157,9 @@ class OfferRunner {
 };
 
 Exit exit_of_card(const story_cards::StoryCard& card) {
-  return card.point && !card.complete ? Exit::kIncomplete : Exit::kOk;
+  // An own core's answers fit only its own run, so no search was due.
+  const bool has_own_core = card.run != nullptr && card.run->config.program != nullptr;
+  return card.point && !card.complete && !has_own_core ? Exit::kIncomplete : Exit::kOk;
 }
 
 Exit list_story_points(StoryOffer& offer, OfferRunner& runner, bool as_json) {

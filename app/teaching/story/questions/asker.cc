@@ -17,6 +17,7 @@ bool Asker::add(Topic topic, int worth, const words::Phrase& question, std::vect
   const bool all_told = commands_.size() <= kMostTold;
   if (!all_told && topic != Topic::kViolation) return false;
   words::Phrase lead_in;
+  const sim::Command* last_told = nullptr;
   for (const Decided* one : commands_) {
     // Nobody could tell which of two equal requests the question means.
     if (told != nullptr && one != told && told->command != nullptr &&
@@ -25,8 +26,12 @@ bool Asker::add(Topic topic, int worth, const words::Phrase& question, std::vect
     // Requests that come later do not change what the first one gets.
     const bool follows = told != nullptr && one > told &&
                          command_of<sim::Request>(*one) != nullptr && topic == Topic::kClient;
-    if (all_told && one != told && !follows)
-      lead_in = then(lead_in, deed_words(passage_.played, *one));
+    if (!all_told || one == told || follows) continue;
+    const bool repeats =
+        last_told != nullptr && one->command != nullptr && *last_told == *one->command;
+    lead_in = then(lead_in, repeats ? words::phrase("This happens once more.")
+                                    : deed_words(passage_.played, *one));
+    last_told = one->command.get();
   }
   const bool foreseeable =
       lead_in.empty() || commands_.size() <= kMostForeseen || topic == Topic::kViolation;

@@ -29,6 +29,12 @@ def printed_command(output, label):
 
 
 class CoreTest(CliCase):
+    def test_story_needs_no_search_for_a_recording_of_an_own_core(self):
+        run, scenario = self.path("own.raftrec"), self.write("own.scenario", "nodes 3\ncampaign n1\ntick 5\ncrash n1\ntick 30\n")
+        self.assertEqual(self.run_cli("run", scenario, "--core", command("raft.py"), "--record", run).exit, 0)
+        for choice in ([], ["--point", "1", "--out", self.path("own.md")]):
+            self.assertEqual(self.run_cli("story", run, *choice).exit, 0, choice)
+
     def test_a_failed_small_case_leads_to_its_line_and_can_be_checked_again(self):
         with open(os.path.join(CORES, "raft.py"), encoding="utf-8") as file:
             right = file.read()
