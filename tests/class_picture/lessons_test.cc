@@ -187,6 +187,15 @@ TEST(ClassPresses, ShowOnlyLeavesOutWhatTheFocusDoesNotName) {
   EXPECT_THAT(last_press("log 2, node n1, show count, show only"), testing::ElementsAre(0, 1, 1));
 }
 
+TEST(ClassPresses, AnElectionCountsTheWinnerAndNotARivalWhoHasNotHeard) {
+  story::Played run = played(
+      "## Won\n```raft\nnetwork perfect\ncampaign n1\ntick 0.2\ncampaign n2\nuntil leader n1\n"
+      "expect role n2 = candidate\n```\n```focus\nshow election\n```\nn1 leads.\n");
+  const std::string text = drawn(deck_of(run, story::outline_for_class(run)), 0).text();
+  EXPECT_THAT(text, HasSubstr("votes elected n1"));
+  EXPECT_THAT(text, Not(HasSubstr("votes for n2")));
+}
+
 TEST(ClassPresses, NodesHaveTheNamesOfTheLesson) {
   story::Played run = played(kOneWrite, "names: L (a) (b)\n");
   const std::string text = drawn(deck_of(run, story::outline_for_class(run)), 2).text();

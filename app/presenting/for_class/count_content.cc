@@ -240,8 +240,17 @@ void add_counts(const Stage& stage, const Subject& subject, picture::Content& co
   if (subject.is_free_play() && !subject.of_drawn_logs && is_newly_elected(view))
     count_winner(stage, content);
   if (content.counts.empty()) count_candidates(view, content);
-  if (content.counts.empty() && subject.counts_winner && content.islands.size() <= 1)
+  // The winner's count replaces that of a rival who has not heard of the result yet.
+  const auto has_lost = [&view](const Count& count) {
+    const sim::NodeView* leader = view.node(view.leader);
+    return leader != nullptr && count.candidate != raft::kNoNode && count.term <= leader->term &&
+           view.node(count.candidate)->role == sim::RoleName::kCandidate;
+  };
+  if (subject.counts_winner && content.islands.size() <= 1 &&
+      std::all_of(content.counts.begin(), content.counts.end(), has_lost)) {
+    content.counts.clear();
     count_winner(stage, content);
+  }
   if (content.counts.empty() && has_copies)
     add_copies(view,
                subject.counts_oldest ? oldest_open_entry(view, subject.is_free_play()) : counted,
