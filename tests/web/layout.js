@@ -42,6 +42,15 @@ const lookAtQuestion = (section) => {
   }
 };
 
+// Call before any scrolling.
+const lookAtBeat = (section) => {
+  for (const one of section.matches('.beat') ? section.querySelectorAll(':scope > p:first-of-type, .answer, .slider input, .values') : []) {
+    const box = one.getBoundingClientRect();
+    const seen = [box.top + 3, box.bottom - 3].every((y) => one.contains(document.elementFromPoint(box.left + box.width / 2, y)));
+    if (!seen) faults.add(`${named(one)} is out of sight when its beat begins`);
+  }
+};
+
 const lookAtEnd = async () => {
   scrollTo(0, document.documentElement.scrollHeight);
   await drawn();
@@ -63,6 +72,7 @@ const look = async () => {
       await drawn();
     }
     if (section.getClientRects().length === 0) faults.add(`section ${number} cannot be reached`);
+    lookAtBeat(section);
     scrollBy(0, section.getBoundingClientRect().top - 0.6 * innerHeight);
     await drawn();
     lookAtPicture(`section ${number}`);

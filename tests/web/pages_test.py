@@ -311,6 +311,22 @@ class Pages(Visit):
         self.user.browser.call("refresh", {})
         self.sees("article", "look only at n1")
 
+    def test_a_phone_shows_the_reply_to_a_wrong_answer_and_the_way_on(self) -> None:
+        self.reduce_motion()
+        self.visit(SERVER + "/lessons/08-walking-back.html", "touch", (390, 664))
+        self.assertTrue(self.user.run(TURN % "document.querySelector('.playing .values')"))
+        self.assertRegex(self.user.get("document.querySelector('.playing .values').innerText"), r"next\s+7\s+7\s+6\s+6\s+match\s+6\s+6\s+0\s+0")
+        wrong = self.option(0, False, "08-walking-back")
+        self.read_on_to(wrong)
+        self.use(wrong)
+        self.sees(".playing .why", "Not quite")
+        self.assertTrue(self.is_in_sight(".playing .why"))
+        self.assertEqual(self.user.get("document.querySelector('.mistaken').textContent"), wrong)
+        self.read_on_to("Next lesson")
+        self.assertTrue(self.is_in_sight("footer .next"))
+        self.visit(SERVER + "/lessons/03-one-write.html#step-5", "touch", (390, 664))
+        self.sees(".playing .values", "applied")
+
     def open_without_its_program(self, address: str) -> None:
         self.visit(SERVER + "/lessons/index.html")
         self.cdp("Network.enable")

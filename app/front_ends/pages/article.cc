@@ -188,8 +188,9 @@ Result<std::string> parts_html(const SectionedLesson& outline, std::size_t numbe
     if (&piece == lesson::last_of_goal(outline.lesson.steps[section.step]))
       html += std::exchange(described, "") + task;
   }
-  html +=
-      described + outcome + (section.sentence == nullptr ? wall_figures_html(outline, number) : "");
+  html += described + outcome +
+          (section.sentence == nullptr ? wall_figures_html(outline, number)
+                                       : beat_values_html(section));
   if (section.questions.empty()) return html;
   return html + element("div", attribute("id", "skip-" + id) + attribute("class", "skip"), "");
 }

@@ -9,6 +9,7 @@
 #include "app/explaining/explain/answers.h"
 #include "app/front_ends/pages/canvas.h"
 #include "app/front_ends/pages/html.h"
+#include "app/presenting/for_class/subject.h"
 #include "app/simulation/scenario/predicate.h"
 #include "app/simulation/teller/labels.h"
 #include "app/support/words/tr.h"
@@ -26,17 +27,21 @@ using Table = std::vector<std::vector<std::string>>;
 
 const std::string kNothing = "–";
 
-std::string table_html(const std::string& caption, const Table& table) {
-  std::string html = text_in("caption", "", caption);
+std::string rows_html(const Table& table) {
+  std::string html;
   for (const auto& row : table) {
     std::string cells;
     for (const std::string& cell : row)
       cells += text_in(&row == &table.front() || &cell == &row.front() ? "th" : "td", "", cell);
     html += element("tr", "", cells);
   }
+  return html;
+}
+
+std::string table_html(const std::string& caption, const Table& table) {
   return element("div",
                  R"( class="table" tabindex="0" role="group")" + attribute("aria-label", caption),
-                 element("table", "", html));
+                 element("table", "", text_in("caption", "", caption) + rows_html(table)));
 }
 
 void drop_empty_columns(Table& table) {
@@ -140,14 +145,27 @@ std::string nodes_table(const sim::ClusterView& view, const Section& section) {
   return tables_of(tr("The nodes"), std::move(table));
 }
 
-std::string stores_table(const sim::ClusterView& view, bool pictured) {
+Table progress_of_followers(const sim::ClusterView& view) {
+  const sim::NodeView* leader = view.node(view.leader);
+  if (leader == nullptr) return {};
+  Table table = {{tr("node"), tr("next"), tr("match")}};
+  for (const sim::ProgressView& peer : leader->progress) {
+    if (peer.node == leader->id) continue;
+    table.push_back({words::node_label(peer.node),
+                     figure_text(peer.progress.next.value, leader->unknown.match),
+                     figure_text(peer.progress.match.value, leader->unknown.match)});
+  }
+  return table;
+}
+
+// After the node and its applied index, each key has a column.
+Table stores_of(const sim::ClusterView& view) {
   constexpr std::size_t kMostKeys = 8, kMostBytes = 40;
   std::set<std::string> keys;
   for (const sim::NodeView& node : view.nodes) {
     for (auto row = node.rows->begin(); row != node.rows->end() && keys.size() < kMostKeys; ++row)
       keys.insert(row->first);
   }
-  if (pictured && keys.size() <= 1) return "";
   Table table = {{tr("node"), tr("applied")}};
   table[0].insert(table[0].end(), keys.begin(), keys.end());
   for (const sim::NodeView& node : view.nodes) {
@@ -162,7 +180,15 @@ std::string stores_table(const sim::ClusterView& view, bool pictured) {
                                  : row->second.value);
     }
   }
-  return table_html(tr("The stores"), table);
+  return table;
+}
+
+std::string stores_table(const sim::ClusterView& view, bool pictured) {
+  constexpr std::size_t kColumnsForOneKey = 3;
+  const Table table = stores_of(view);
+  return pictured && table.front().size() <= kColumnsForOneKey
+             ? ""
+             : table_html(tr("The stores"), table);
 }
 
 std::string requests_table(session::Session& run, const sim::ClusterView& view,
@@ -197,6 +223,25 @@ std::string checks_html(const std::vector<check::Violation>& violations) {
 }
 
 }  // namespace
+
+std::string beat_values_html(const presenting::Section& section) {
+  const lesson::Focus* focus = section.pointed;
+  if (focus == nullptr || !section.stretches.empty() || !section.questions.empty() ||
+      section.scene->needs(section.rest_cue).form != picture::Form::kRows)
+    return "";
+  const sim::ClusterView view = section.covers.seen(section.run->view());
+  Table by_node;
+  if (presenting::shows_value(*focus, "match")) by_node = progress_of_followers(view);
+  if (presenting::names_panel(*focus, "store")) by_node = stores_of(view);
+  if (by_node.empty()) return "";
+  // A column for each node takes less height than a row.
+  Table turned(by_node.front().size());
+  for (const auto& row : by_node) {
+    for (std::size_t column = 0; column < row.size(); ++column)
+      turned[column].push_back(row[column]);
+  }
+  return element("table", R"( class="values" aria-hidden="true")", rows_html(turned));
+}
 
 std::string tables_html(const presenting::Section& section, const lesson::Covers& covers,
                         bool pictured_stores) {

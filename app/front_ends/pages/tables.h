@@ -12,4 +12,8 @@ namespace pages {
 std::string tables_html(const presenting::Section& section, const lesson::Covers& covers,
                         bool pictured_stores);
 
+// On a phone, the rows have no room for the stores or for the leader's next and match. Returns
+// those that the beat speaks of, as a small table. REQUIRES: the section's run is at its rest.
+std::string beat_values_html(const presenting::Section& section);
+
 }  // namespace pages

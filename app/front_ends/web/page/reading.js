@@ -7,15 +7,45 @@ const showChosen = (chosen) => {
   for (const option of all('.answer', chosen.parentElement ?? document)) option.setAttribute('aria-pressed', String(option === chosen));
 };
 
+/**
+ * Scrolls down until `last` is above the buttons, but not so far that the picture covers `first`.
+ * @param {Element} first
+ * @param {Element} last
+ */
+const bringIntoSight = (first, last) => {
+  const [cluster] = all('.cluster'), beside = cluster.getBoundingClientRect().height >= innerHeight - 60;
+  const end = innerWidth < 900 ? element('turn').getBoundingClientRect().top : innerHeight;
+  const free = first.getBoundingClientRect().top - (beside ? cluster.getBoundingClientRect().top : cluster.offsetHeight);
+  scrollBy(0, Math.max(0, Math.min(last.getBoundingClientRect().bottom + 6 - end, free - 6)));
+};
+
+let shownBeat = { section: -1, reply: '', state: '' };
+
+/**
+ * A new beat shows its sentence and all that the reader may press. A reply to an answer or a move comes into sight, too.
+ * @param {Frame} frame
+ */
+const followBeat = ({ section, state }) => {
+  const beat = sections()[section], replies = all('.why, .task', beat);
+  const before = shownBeat, reply = replies.map((one) => one.textContent).join();
+  shownBeat = { section, reply, state };
+  const [sentence] = all(':scope > p', beat), last = all(':scope > p, .values, .answers, .slider [role], .task:not(fieldset ~ *)', beat).at(-1);
+  if (section !== before.section) scrollTo(0, 0);
+  if (sentence && last && (section !== before.section || state !== before.state)) bringIntoSight(sentence, last);
+  if (section !== before.section || reply === before.reply) return;
+  const awaitsRightAnswer = all('.mistaken', beat).length > 0 || all('.task button', beat).length === 0;
+  bringIntoSight(replies[0], awaitsRightAnswer ? replies[0] : replies[replies.length - 1]);
+};
+
 /** @param {Frame} frame */
 const showSections = (frame) => {
-  if (hasBeats() && !sections()[frame.section].classList.contains('playing')) scrollTo(0, 0);
   sections().forEach((section, i) => {
     section.classList.toggle('playing', i === frame.section);
     section.classList.toggle('veiled', frame.veiled.includes(i));
   });
   for (const answer of frame.chosen) showChosen(all(`[data-act="answer ${answer}"]`)[0]);
-  for (const answer of all('.answer')) answer.classList.toggle('mistaken', answer.querySelector('.wrong') !== null);
+  for (const answer of all('.answer')) answer.classList.toggle('mistaken', answer.matches('fieldset:has(.why .wrong) [aria-pressed="true"]'));
+  if (hasBeats()) followBeat(frame);
 };
 
 let reached = 'section 0';
@@ -26,7 +56,7 @@ const hasBeats = () => element('page').classList.contains('beats');
 /** Turns to the step that the address names. */
 const followLinkedStep = () => {
   const linked = sections().findIndex((section) => section.id !== '' && '#' + section.id === location.hash);
-  if (hasBeats() && linked > 0) act('section ' + linked);
+  if (hasBeats() && linked >= 0) act('section ' + linked);
 };
 
 const followScrolling = () => {
