@@ -276,6 +276,14 @@ void add_command_claims(StoryBook& book) {
   book.claim("The command “{1}” runs", [](const Said& said, Reading& r) {
     return r.tells([&](const KnownRun::Given& given) { return shows(said.text(1), given.line); });
   });
+  book.claim("This happens once more.", [](const Said&, Reading& r) {
+    return r.tells([&](const KnownRun::Given& given) {
+      return std::ranges::any_of(r.run->given(), [&](const KnownRun::Given& earlier) {
+        return earlier.event < given.event && r.memory->told.contains(earlier.event) &&
+               earlier.command == given.command;
+      });
+    });
+  });
   command<sim::SetTimer>(book, {"The election timer of {1} is set by hand"}, kAtNode);
   add_member_commands(book);
   add_machine_commands(book);
