@@ -54,6 +54,17 @@ TEST_F(DiskImagesTest, ARunStartsFromThemAndItsRecordingReplaysAlone) {
   EXPECT_EQ(replayed->cluster().digest(), outcome.session->cluster().digest());
 }
 
+TEST_F(DiskImagesTest, ThePapersRaftAdmitsANewClientBeforeItsFirstCommit) {
+  const std::string start = "dialect figure-2\nset session-limit 1\ncampaign n1\nuntil leader n1\n";
+  const Session donor = finished_run(
+      "nodes 3\n" + start + "put x 1 as c1\ntick 5\nput x 2 as c2\ntick 5\ncompact\ntick 5\n");
+  for (std::uint64_t id = 1; id <= 3; ++id)
+    write("n" + std::to_string(id) + ".sqlite", *donor.cluster().database({id}));
+  const RunOutcome outcome =
+      run("disk-images disks\n" + start + "put x 3 as c3\ntick 10\nexpect result r1 = ok\n");
+  EXPECT_EQ(outcome.exit, Exit::kOk) << outcome.message;
+}
+
 // n2 misses what the others applied, n1 holds an entry that nobody has applied.
 TEST_F(DiskImagesTest, WhatTheDatabasesHoldIsThePastOfTheHistory) {
   const Session donor = finished_run(

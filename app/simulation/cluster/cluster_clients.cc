@@ -58,6 +58,18 @@ NodeId turn_after(const Cluster::State& state, NodeId turn, NodeId skipped) {
   return turn;
 }
 
+// Returns the newest entry that is known to be committed. A run that has begun with snapshots has
+// seen no commit of their entries, and in the paper's Raft it sees none before the next write.
+raft::Index newest_committed(const CommittedTerms& seen,
+                             const std::vector<std::unique_ptr<NodeSlot>>& nodes) {
+  raft::Index newest = seen.last();
+  for (const auto& node : nodes) {
+    if (node->server)
+      newest = std::max(newest, raft::previous_index(node->server->raft().first_index()));
+  }
+  return newest;
+}
+
 }  // namespace
 
 std::string_view error_name(kv::ErrorKind kind) {
@@ -127,7 +139,8 @@ Status Cluster::State::call(const Request& request) {
   client.last_request = record.id;
   client.open.emplace();
   client.open->request = record.id;
-  client.open->since = committed.last();  // a real client learns this when it connects
+  // A real client learns this when it connects.
+  client.open->since = newest_committed(committed, nodes);
   Fact fact;
   if (const auto stored = stored_sequences.find(id); stored != stored_sequences.end()) {
     client.last_sequence = std::max(client.last_sequence, stored->second);
@@ -358,7 +371,7 @@ void Cluster::State::reply_arrived(Client& client, const InFlight& message) {
       return finish(client, once ? Outcome::kRefused : Outcome::kUnknown, answer.error);
     }
     // Every attempt was refused, so the client may begin again.
-    open.since = committed.last();
+    open.since = newest_committed(committed, nodes);
     return ask(client);
   }
   const bool header_wrong = answer.error == kv::ErrorKind::kEpochNotMatch ||
