@@ -76,11 +76,10 @@ class Reader(Visit):
 
     def test_the_search_finds_options_positions_endings_and_chinese(self):
         self.visit(LESSON, "mouse", (1440, 900))
-        for word in ("--html", "tick:20", ".raftrec", "快照"):
+        for word, page in (("--html", "export"), ("tick:20", "formats"), (".raftrec", "formats"), ("快照", "teaching.zh")):
             with self.subTest(word):
                 self.user.browser.call("navigate", {"url": f"{SERVER}/manual/index.html?q={quote(word)}"})
-                self.user.wait("/^(No|[0-9]+) matching/.test(document.querySelector('.md-search-result__meta').textContent)")
-                self.assertIn(word, self.user.get("document.querySelector('.md-search-result__list').textContent"))
+                self.user.wait("document.querySelector(`.md-search-result__link[href*='/${arguments[0]}.html']`)", page, seconds=10)
 
     def test_no_page_is_wider_than_a_phone(self):
         self.visit(LESSON, "touch", (390, 664))

@@ -9,8 +9,8 @@ theme:
   features: [navigation.sections]
 plugins:
   - search:
-      # Options, positions and endings are found by their words: --html, tick:20, .raftrec. Chinese has no blanks, so each character is a word.
-      separator: '[\s\-:.,=/()\[\]|，。、：；（）]+|(?=[\u4e00-\u9fff])|(?<=[\u4e00-\u9fff])'
+      # Options, positions and endings are found by their words. signs.js splits a query in the same way.
+      separator: '[\s\-:.,=/()\[\]|，。、：；（）]+'
 extra:
   generator: false
 extra_css: [site.css, manual.css]

@@ -119,7 +119,7 @@ def finish(out: Path) -> None:
         text = re.sub(r"(?s)<table>.*?</table>", with_heads_in_cells, page.read_text(encoding="utf-8"))
         page.write_text(text.replace(f'href="{ON_SITE}', 'href="'), encoding="utf-8")
     for worker in out.glob("assets/javascripts/workers/search*.js"):
-        worker.write_bytes(b"\n".join(file.read_bytes() for file in (worker, HERE / "word_forms.js", HERE / "ranking.js")))
+        worker.write_bytes(b"\n".join(file.read_bytes() for file in (HERE / "signs.js", worker, HERE / "word_forms.js", HERE / "ranking.js")))
     for unused in (*out.rglob("*.map"), *out.glob("sitemap.*"), out / "404.html"):
         unused.unlink()
     shutil.rmtree(out / "assets/javascripts/lunr")  # the search in other languages

@@ -9,10 +9,14 @@ interface Hit {
 declare namespace lunr {
   class Token {
     constructor(word: string);
+    update(change: (word: string) => string): Token;
   }
   class Index {
     invertedIndex: Record<string, object>;
     search: (this: Index, query: string) => { matchData: { metadata: Record<string, object> } }[];
   }
+  const Pipeline: { registerFunction(step: (token: Token) => Token, name: string): void };
+  let tokenizer: (text: string) => Token[];
+  let trimmer: (token: Token) => Token;
   function stemmer(token: Token): Token;
 }
