@@ -182,7 +182,7 @@ class InChromium(unittest.TestCase):
         rows = csv.DictReader(room.desk()["tallies"].lstrip("\ufeff").splitlines())
         self.assertEqual([(row["first_vote"], row["second_vote"]) for row in rows], cast)
         self.assertEqual(played, WHOLE)
-        self.assertGreaterEqual(len(cast), 40 if WHOLE else 10)
+        self.assertGreaterEqual(len(cast), 27 if WHOLE else 10, "the options of all questions")
 
     def test_a_phone_types_the_code_reloads_and_loses_its_connection(self):
         room = self.room(STORED_LECTURE)

@@ -419,7 +419,7 @@ class PoorBrowsers(unittest.TestCase):
     def test_without_storage_a_lesson_says_that_progress_is_lost(self) -> None:
         user = self.open_with(dom_storage_enabled=False)
         user.open(ONE_FILE + "?page=lessons/1")
-        user.get("(document.getElementById('step-2').scrollIntoView(), true)")
+        user.get("(location.hash = '#step-2', true)")
         user.wait("document.getElementById('word').textContent.includes('cannot store your progress')", seconds=20)
 
 
@@ -719,7 +719,7 @@ class Manners(unittest.TestCase):
 
     def test_a_finger_scrolls_a_lesson_without_answering_and_a_long_press_opens_a_menu(self) -> None:
         user = self.user
-        user.resize(1024, 560)
+        user.resize(1024, 420)
         self.addCleanup(user.resize, 1440, 844)
         user.open(SERVER + "/index.html?lesson=11")
         user.click("lesson.next")
