@@ -29,7 +29,7 @@ const followBeat = ({ section, state }) => {
   const beat = sections()[section], replies = all('.why, .task', beat);
   const before = shownBeat, reply = replies.map((one) => one.textContent).join();
   shownBeat = { section, reply, state };
-  const [sentence] = all(':scope > p', beat), last = all(':scope > p, .values, .answers, .slider [role], .task:not(fieldset ~ *)', beat).at(-1);
+  const [sentence] = all(':scope > p', beat), last = all(':scope > p, .values, .answers, .slider [role], .task:not(fieldset ~ *)', beat).pop();
   if (section !== before.section) scrollTo(0, 0);
   if (sentence && last && (section !== before.section || state !== before.state)) bringIntoSight(sentence, last);
   if (section !== before.section || reply === before.reply) return;
