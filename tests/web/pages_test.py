@@ -311,6 +311,16 @@ class Pages(Visit):
         self.user.browser.call("refresh", {})
         self.sees("article", "look only at n1")
 
+    def test_a_small_phone_and_one_on_its_side_cover_no_button_of_a_beat(self) -> None:
+        covered = """[...document.querySelectorAll('#turn button, #time button')].filter((one) => {
+            const box = one.getBoundingClientRect();
+            return [box.left + 3, box.right - 3].some((x) => !one.contains(document.elementFromPoint(x, box.top + box.height / 2)));
+          }).map((one) => one.textContent)"""
+        for size in ((740, 360), (320, 568)):
+            self.visit(SERVER + "/lessons/03-one-write.html#step-5", "touch", size)
+            self.sees(".playing", "lastApplied")
+            self.assertEqual(self.user.get(covered), [], size)
+
     def test_a_phone_shows_the_reply_to_a_wrong_answer_and_the_way_on(self) -> None:
         self.reduce_motion()
         self.visit(SERVER + "/lessons/08-walking-back.html", "touch", (390, 664))
