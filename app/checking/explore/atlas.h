@@ -75,7 +75,8 @@ class Shelf {
   // Adds `count` values next to each other, and returns the position of the first.
   std::size_t add(Value* values, std::size_t count) {
     if (size_ % kChunk + count > kChunk) size_ = (size_ / kChunk + 1) * kChunk;
-    if ((size_ & kMask) == 0) chunks_[size_ >> kBits] = std::make_unique<Value[]>(kChunk);
+    // With make_unique, g++ would spend five seconds on trying to make a chunk at compile time.
+    if ((size_ & kMask) == 0) chunks_[size_ >> kBits].reset(new Value[kChunk]());
     const std::size_t place = size_;
     std::move(values, values + count, &chunks_[place >> kBits][place & kMask]);
     size_ += count;
