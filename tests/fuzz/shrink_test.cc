@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "app/checking/fuzz/campaign.h"
+#include "app/simulation/session/run_scenario.h"
 
 namespace fuzz {
 namespace {
@@ -54,6 +55,39 @@ TEST(Shrink, WhatIsGivenUpIsTheSmallestSoFar) {
   const auto replayed = session::Session::replay(shrunk->recording);
   ASSERT_TRUE(replayed);
   EXPECT_EQ(replayed->violations().front().property, check::Property::kVoteOnce);
+}
+
+// Faults that do no harm, and then a node with an old log wins an election.
+session::Recording failing_at_the_end(std::uint64_t seed, int rounds) {
+  std::string text = "seed " + std::to_string(seed) + "\nuntil leader any\nclients 2\n";
+  for (int round = 0; round < rounds; ++round)
+    text += "tick 50\ncrash n2\ntick 50\nrestart n2\ntick 50\npartition {n4 n5}\ntick 50\nheal\n";
+  text +=
+      "clients 0\ntick 60\ncrash n1\nput x 1\ntick 80\nmistake vote-without-log-check on\n"
+      "restart n1\ncampaign n1\ncampaign n1\ntick 9\n";
+  const session::RunOutcome run = session::run_scenario_text(text, "late.scenario", {});
+  EXPECT_FALSE(run.session->violations().empty()) << run.message;
+  return run.session->recording();
+}
+
+TEST(Shrink, AViolationMayComeALittleLaterInTheSmallerRun) {
+  for (std::uint64_t seed = 1; seed <= 3; ++seed) {
+    const auto shrunk = shrink(failing_at_the_end(seed, 1));
+    ASSERT_TRUE(shrunk) << shrunk.error().message;
+    EXPECT_LE(shrunk->after.commands, 6U) << size_text(shrunk->after);
+    EXPECT_LE(shrunk->after.length, sim::ticks(60)) << size_text(shrunk->after);
+  }
+}
+
+TEST(Shrink, ALongRunLosesItsBeginningInAFewReplays) {
+  std::uint64_t long_replays = 0;
+  const auto shrunk = shrink(failing_at_the_end(1, 8), [&](const RunSize& smallest, std::uint64_t) {
+    if (smallest.length > sim::ticks(400)) ++long_replays;
+    return true;
+  });
+  ASSERT_TRUE(shrunk) << shrunk.error().message;
+  EXPECT_GT(shrunk->before.length, sim::ticks(1600));
+  EXPECT_LE(long_replays, 5U);
 }
 
 TEST(Shrink, WhereNothingFailsThereIsNothingToShrink) {

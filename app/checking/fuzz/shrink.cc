@@ -94,19 +94,29 @@ std::optional<sim::Command> with_fewer_nodes(const sim::Command& command, std::u
   return command;
 }
 
+// Moves the steps from `first` on, and the end, earlier by `less`. No step moves before the start.
+void move_earlier(Script& script, std::size_t first, std::uint64_t less) {
+  for (std::size_t i = first; i < script.steps.size(); ++i) {
+    std::uint64_t& at = script.steps[i].when.at.millis;
+    at -= std::min(at, less);
+  }
+  script.end.at.millis -= less;
+}
+
 class Shrinker {
  public:
   Shrinker(Script start, Goal goal, const ShrinkProgress& progress)
       : best_(std::move(start)), goal_(std::move(goal)), progress_(progress) {}
 
   // Returns false if the original candidate does not fail.
-  bool begin() { return accept(best_); }
+  bool begin() { return accept(best_, {}); }
 
   void shrink() {
     // One reduction can make another possible, so repeat them all.
     constexpr int kRounds = 4;
     for (int round = 0; round < kRounds && !given_up_; ++round) {
       const std::uint64_t before = accepted_;
+      drop_beginning();
       drop_commands();
       drop_nodes();
       if (round == 0) drop_commands();
@@ -122,10 +132,15 @@ class Shrinker {
   bool given_up() const { return given_up_; }
 
  private:
+  // Any change draws other delays and timeouts, so the same failure may come this much later.
+  sim::Duration leeway() const { return sim::ticks(best_.config.options.front().election_tick); }
+
   // Plays the candidate. If it fails as goal_ requires, stores it in best_ and returns true.
-  bool accept(const Script& candidate) {
+  bool accept(Script candidate) { return accept(std::move(candidate), leeway()); }
+  bool accept(Script candidate, sim::Duration later) {
     if (given_up_) return false;
     ++runs_;
+    if (!goal_.healing) candidate.end.at = candidate.end.at + later;
     auto replay = Replay::start(candidate, goal_, {.skips_impossible = true});
     const bool fails = replay && (*replay)->finish();
     if (fails) {
@@ -140,6 +155,21 @@ class Shrinker {
     }
     if (progress_ && !progress_(size_, runs_)) given_up_ = true;
     return fails;
+  }
+
+  // A replay costs as much as the run is long. So this first tries only the last 1, 2, 4, ...
+  // commands, after enough time for an election, as long as that halves the run.
+  void drop_beginning() {
+    const std::uint64_t run_up = 3 * leeway().millis;
+    for (std::size_t count = 1; count <= best_.steps.size(); count *= 2) {
+      const std::size_t first = best_.steps.size() - count;
+      const std::uint64_t begin = best_.steps[first].when.at.millis;
+      if (begin < run_up + best_.end.at.millis / 2) return;
+      Script tail = best_;
+      tail.steps = experiment::tail_from(best_.steps, first);
+      move_earlier(tail, 0, begin - run_up);
+      if (accept(std::move(tail))) return;
+    }
   }
 
   void drop_commands() {
@@ -218,10 +248,9 @@ class Shrinker {
       if (wanted >= now || (!first_try && wanted <= too_short)) return;
       Script shorter = best_;
       const std::uint64_t less = now - wanted;
-      for (std::size_t j = i; j < shorter.steps.size(); ++j)
-        shorter.steps[j].when.at.millis -= less;
-      shorter.end.at.millis -= less;
-      if (!accept(shorter)) too_short = wanted;
+      move_earlier(shorter, i, less);
+      // The run must not grow.
+      if (!accept(shorter, std::min(leeway(), sim::Duration{less}))) too_short = wanted;
       first_try = false;
     }
   }
