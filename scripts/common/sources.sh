@@ -126,7 +126,7 @@ use_from_conda() {
 ensure_compiler() {
   case $1 in
     windows) ensure_conda windows gxx_win-64=15.2.0 ;;
-    linux) ensure_conda linux gxx_impl_linux-64=15.2.0 sysroot_linux-64=2.17 ;;
+    linux) ensure_conda linux gxx_impl_linux-64=16.2.0 sysroot_linux-64=2.17 ;;
     macos) ensure_conda zig zig=0.15.2 ;;
   esac
 }
