@@ -134,15 +134,19 @@ class NetworkShare(WineCase):
             window.wait_for("the slides", lambda dump: "export.more" in dump["widgets"] and (self.share / "saved.pdf").exists())
             window.key("Escape")
 
-        def drop_a_lesson_with_a_picture(window):
+        def see_the_lesson(window):
             def shows_pink(_):
                 window.picture(PICTURES / "share-lesson.png")
                 return subprocess.check_output(["convert", PICTURES / "share-lesson.png", "-depth", "8", "rgb:-"]).count(b"\xff\x00\xfe") > 5000
 
-            self.assertEqual(DOWNLOAD.wine("python.exe", ROOT / "tests/downloads/drop.py", COURSE + "01-pictures.md"), 0)
             window.wait_for("the lesson's picture", shows_pink)
 
+        def drop_a_lesson_with_a_picture(window):
+            self.assertEqual(DOWNLOAD.wine("python.exe", ROOT / "tests/downloads/drop.py", COURSE + "01-pictures.md"), 0)
+            see_the_lesson(window)
+
         def open_from_the_remembered_folder(window):
+            window.key("F1")
             # The share's top has no "..", but two folders. Go into the first, and up again.
             for widget in ("welcome.play", "menu:File", "file.open", "dialog.file:0", "dialog.file:0"):
                 window.click(widget)
@@ -152,7 +156,7 @@ class NetworkShare(WineCase):
             window.wait_for("the saved run", lambda dump: dump["state"]["digest"] == digest)
 
         self.in_window([COURSE + "a.scenario"], save_on_the_share, share_slides, drop_a_lesson_with_a_picture)
-        self.in_window([], open_from_the_remembered_folder)
+        self.in_window([], see_the_lesson, open_from_the_remembered_folder)
 
     def test_the_window_says_that_the_share_is_gone_and_saves_when_it_is_back(self):
         self.run_program("run", COURSE + "a.scenario", "--record", SHARE + "a.raftrec")
