@@ -4,7 +4,7 @@
 'use strict';
 
 if (Number(process.versions.node.split('.')[0]) < 18) {
-  console.error(`raftarium: this is Node.js ${process.versions.node}; install version 18 or newer`);
+  console.error(`raftarium: this is Node.js ${process.versions.node}; install version 26 or newer`);
   process.exit(2);
 }
 
